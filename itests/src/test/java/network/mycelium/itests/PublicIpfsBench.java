@@ -22,14 +22,15 @@ import network.mycelium.testkit.hosts.Host;
 import network.mycelium.testkit.load.ComponentCost;
 
 /// DHT lookups of a node and of Kubo, both as clients of the same Kubo servers in a closed network. The links have no
-/// delay. Each time includes
-/// the call: the node's control socket, or Kubo's RPC API.
+/// delay. Each time includes the call: the node's control socket, or Kubo's RPC API.
 ///
 /// Arguments: an empty directory, Kubo's program, and optionally `--json`. `-Dservers=N` and `-Druns=N` set the size.
 public final class PublicIpfsBench {
     private static final int SERVERS = Integer.getInteger("servers", 40);
     private static final int RUNS = Integer.getInteger("runs", 21);
     private static final int WARM_UP = RUNS / 2;
+    /// Lookups of each kind, after which the JVM has compiled their code.
+    private static final int COMPILED = 150;
 
     private final Map<String, Metric> metrics = new LinkedHashMap<>();
     private final List<Kubo> servers = new ArrayList<>();
@@ -75,7 +76,7 @@ public final class PublicIpfsBench {
         KuboSwarm.awaitStatus(node, "state", "connected");
         client.awaitPeers("wan", Math.min(SERVERS, 10));
         for (int run = -WARM_UP; run < RUNS; run++) {
-            lookUp(run);
+            lookUp(run, "new node", 1);
         }
 
         // Two rounds of the check for idle connections.
@@ -84,6 +85,11 @@ public final class PublicIpfsBench {
         Metric idle = metric("idle connections", "");
         idle.ours(KuboSwarm.status(node).getInt("connections"));
         idle.peer("Kubo", (double) client.run("swarm", "peers").lines().count());
+
+        lookUp(-WARM_UP - 1, "", COMPILED);
+        for (int run = RUNS; run < 2 * RUNS; run++) {
+            lookUp(run, "warm", 1);
+        }
     }
 
     private double settledMegabytes() throws Exception {
@@ -91,7 +97,8 @@ public final class PublicIpfsBench {
         return ComponentCost.residentMegabytes(node.pid());
     }
 
-    private void lookUp(int run) throws Exception {
+    /// @param run negative if it does not count
+    private void lookUp(int run, String phase, int times) throws Exception {
         Kubo owner = servers.get(Math.floorMod(run, SERVERS));
         Path file = Files.writeString(directory.resolve("content"), "run " + run);
         String cid = owner.run("add", "--quiet", "--pin=false", file.toString());
@@ -101,17 +108,12 @@ public final class PublicIpfsBench {
         String absent = Cid.of(Multicodec.RAW, Multihash.digest(Multicodec.SHA2_256, name.getBytes(UTF_8)))
                 .toString();
 
-        compare(
-                run,
-                "first provider",
-                owner.id(),
-                "routing/findprovs?num-providers=1&arg=" + cid,
-                "findprovs",
-                cid,
-                "--num-providers",
-                "1");
-        compare(run, "content that nobody has", "", "routing/findprovs?arg=" + absent, "findprovs", absent);
-        compare(run, "IPNS name", cid, "name/resolve?nocache=true&arg=" + name, "resolve", name);
+        String first = "routing/findprovs?num-providers=1&arg=" + cid;
+        for (int i = 0; i < times; i++) {
+            compare(run, "first provider, " + phase, owner.id(), first, "findprovs", cid, "--num-providers", "1");
+            compare(run, "absent content, " + phase, "", "routing/findprovs?arg=" + absent, "findprovs", absent);
+            compare(run, "IPNS name, " + phase, cid, "name/resolve?nocache=true&arg=" + name, "resolve", name);
+        }
     }
 
     private void compare(int run, String what, String expected, String request, String... routing) throws Exception {

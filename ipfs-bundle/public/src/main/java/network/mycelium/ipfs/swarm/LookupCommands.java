@@ -47,7 +47,7 @@ public final class LookupCommands implements CommandGroup {
                                 .access(Access.READ_ONLY)
                                 .answers(
                                         "{state, id:text?, mode:text?, reachability:text?, addresses:texts, peers:integer,"
-                                                + " connections:integer, records:integer, sent:integer, received:integer}")
+                                                + " connections:integer, records:integer, sent:integer, received:integer, problem:text?}")
                                 .runs(_ -> status()),
                         Command.named("fetch", "Download content from members or the public IPFS network, and pin it")
                                 .details("If no member has the content, other IPFS nodes learn its CID.")
@@ -99,6 +99,7 @@ public final class LookupCommands implements CommandGroup {
         facts.put("records", host.map(h -> h.dht().storedRecords()).orElse(0));
         facts.put("sent", host.map(h -> h.exchange().sent()).orElse(0L));
         facts.put("received", host.map(h -> h.exchange().received()).orElse(0L));
+        facts.put("problem", ipfs.startFailure().or(() -> host.flatMap(PublicHost::joinFailure)));
         return Table.single(facts);
     }
 
@@ -114,7 +115,9 @@ public final class LookupCommands implements CommandGroup {
     }
 
     private Object fetch(Arguments a) throws IOException {
-        Cid root = ipfs.host().exchange().pin(a.text("PATH"), a.option("--name", ""));
+        // People copy the address of a gateway from their browser.
+        String path = a.text("PATH").replaceFirst("^https?://[^/]+(?=/ip[fn]s/)", "");
+        Cid root = ipfs.host().exchange().pin(path, a.option("--name", ""));
         return new Shown("Pinned %s.".formatted(root), Map.of("cid", root.toString()));
     }
 

@@ -3,7 +3,6 @@ package network.mycelium.ipfs.swarm;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,27 +18,24 @@ import network.mycelium.ipfs.dht.DhtNetwork;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
-import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
 
 /// Carries the requests of a DHT over libp2p streams. Its monitor guards that DHT, and callbacks run under it.
 final class StreamNetwork implements DhtNetwork, AutoCloseable {
     private static final Logger LOG = System.getLogger(StreamNetwork.class.getName());
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_REQUESTS = 48;
 
     private final Host host;
-    private final String protocol;
+    private final DhtStreams streams;
     private final IdleConnections connections;
     private final Semaphore requests = new Semaphore(MAX_REQUESTS, true);
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("ipfs-public dht").factory());
-    private volatile String lastFailure = "The bootstrap peers name no server whose address this node may dial.";
+    private volatile String lastFailure =
+            "The bootstrap peers name no server whose address this node may dial. For a LAN, set dht=lan.";
 
     StreamNetwork(Host host, String protocol, IdleConnections connections) {
         this.host = host;
-        this.protocol = protocol;
+        this.streams = new DhtStreams(protocol);
         this.connections = connections;
     }
 
@@ -84,18 +80,8 @@ final class StreamNetwork implements DhtNetwork, AutoCloseable {
 
     private Response call(Contact to, DhtMessage request) throws IOException {
         Connection connection = host.connect(to.id(), to.addresses());
-        try (Stream stream = connection.open(protocol)) {
-            var in = new TimedInput(stream, TIMEOUT, TIMEOUT);
-            Delimited.write(stream, request.encode());
-            stream.closeWrite();
-            byte[] bytes = Delimited.readOrEnd(in, DhtMessage.MAX_RESPONSE);
-            // Kubo accepts a provider record by closing the stream, and refuses it by a reset.
-            if (bytes == null && request.type() != DhtMessage.Type.ADD_PROVIDER) {
-                throw new IOException("%s sent no response".formatted(to.id()));
-            }
-            return new Response(
-                    observed(connection, to.addresses()), bytes == null ? request : DhtMessage.decode(bytes));
-        }
+        DhtMessage response = streams.send(connection, request);
+        return new Response(observed(connection, to.addresses()), response);
     }
 
     /// A connected peer, with its addresses on the IP address of that connection. Nothing proves any other.
