@@ -37,9 +37,15 @@ class NatComponentIT {
                     .containsExactly("node1 direct");
             assertThat(founder.send("node", "health").out()).containsPattern("nat .*reachable");
             assertThat(founder.metric("mycelium_nat_reachable")).isEqualTo(1);
-            HttpAccess http = HttpAccess.open(founder, "http", "read-only");
+            HttpAccess http = HttpAccess.open(founder, "dashboard", "read-only");
             assertThat(http.get("/api/v1/p2p/reach?no-dial=true").body()).contains("node1");
-            founder.send("component", "unload", "http").ok();
+            if (Browser.program().isPresent()) {
+                try (var browser = new Browser(temp.resolve("browser"))) {
+                    browser.open(http.dashboard());
+                    browser.awaitText("Routers and relays", "dialled");
+                }
+            }
+            founder.send("component", "unload", "dashboard").ok();
 
             network.publish(founder, BuiltComponents.withVersion("libp2p.nat", "0.1.1", temp));
             TestNetwork.direct(founder, "nat@0.1.1");

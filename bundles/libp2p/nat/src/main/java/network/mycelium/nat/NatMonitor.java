@@ -62,7 +62,7 @@ public final class NatMonitor implements HealthCheck, MetricSource, UnusableSett
             problems.add(
                     new Problem(
                             text.toString(),
-                            "Open or forward the port of one member, and check `p2p nat` there. It requires the component nat."));
+                            "Start a reachable member, or forward the port of one. `p2p nat` there shows whether it is a relay."));
         }
         return new Finding(
                 "%s, relays: %d, circuits: %d"

@@ -125,7 +125,9 @@ final class ReachReport {
     private Optional<Row> unreachable(PeerId peer) {
         String reason;
         if (!alive.containsKey(peer)) {
-            reason = "no member receives its heartbeats";
+            reason = node.needsRelay() && node.reservations().held().isEmpty()
+                    ? "this node has no relay, and receives no heartbeats of it"
+                    : "no member receives its heartbeats";
         } else if (!failures.containsKey(peer)) {
             return Optional.empty();
         } else if (alive.get(peer).stream().anyMatch(Multiaddr::isRelayed)) {

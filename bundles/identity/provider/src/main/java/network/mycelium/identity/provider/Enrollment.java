@@ -31,6 +31,8 @@ import network.mycelium.libp2p.PeerId;
 /// The ways into a network: founding it, joining with a ticket, entering after a decision, and recovering it with
 /// recovery codes. The caller holds the monitor of the [MembershipLifecycle].
 final class Enrollment {
+    private static final String BEHIND_NAT =
+            " If it runs behind a router, forward its port, or invite on a reachable member.";
     private static final Logger LOG = System.getLogger(Enrollment.class.getName());
 
     /// The last step of entering a network. It runs when this node has the charters.
@@ -143,7 +145,8 @@ final class Enrollment {
         } catch (IOException e) {
             throw new IdentityException(
                     Kind.UNREACHABLE,
-                    "The ticket's issuer is unreachable: %s. Start that node and retry.".formatted(e.getMessage()),
+                    "The ticket's issuer is unreachable: %s. Start that node and retry.%s"
+                            .formatted(e.getMessage(), relay == null ? BEHIND_NAT : ""),
                     e);
         } finally {
             ticket.addresses().stream()
