@@ -77,7 +77,7 @@ final class DialQueue {
 
     private static List<Multiaddr> nearestFirst(List<Multiaddr> addresses) {
         return addresses.stream()
-                .sorted(Comparator.comparing((Multiaddr address) -> distance(address))
+                .sorted(Comparator.comparingInt((Multiaddr address) -> distance(address))
                         .thenComparing(address -> !address.isTcp()))
                 .toList();
     }
