@@ -171,6 +171,8 @@ class JsonOutputIT {
     void each_command_that_looks_answers_what_it_says_that_it_does() throws Exception {
         // What is directed may run on the other node alone.
         node.send("component", "load", "greeter").ok();
+        // It adds commands to the scope p2p.
+        node.send("component", "load", "nat").ok();
         JSONObject document = described(node);
         node.send("component", "unload", "http").ok();
         var api = ClientApi.of(document);

@@ -56,7 +56,7 @@ public final class AnswerSchema {
             if (field.equals(MORE)) {
                 record.put("additionalProperties", true);
             } else {
-                String[] parts = field.split(":", 2);
+                String[] parts = field.replaceFirst("^([^:]+)\\?$", "$1:text?").split(":", 2);
                 properties.put(parts[0], type(parts.length == 2 ? parts[1] : "text"));
             }
         }

@@ -29,6 +29,11 @@ class AnswerSchemaTest {
     }
 
     @Test
+    void a_text_that_may_be_null_needs_no_type() {
+        assertThat(AnswerSchema.of("{public address?}")).isEqualTo(AnswerSchema.of("{public address:text?}"));
+    }
+
+    @Test
     void where_other_bundles_add_fields_more_are_allowed() {
         assertThat(AnswerSchema.of("{home, ...}"))
                 .containsEntry("additionalProperties", true)
