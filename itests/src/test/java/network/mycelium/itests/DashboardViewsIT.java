@@ -77,7 +77,9 @@ class DashboardViewsIT {
             assertThat(command.access()).as(name).isLessThanOrEqualTo(Access.READ_ONLY);
         }
         for (String option : call.optJSONObject("options", new JSONObject()).keySet()) {
-            assertThat(command.valued()).as(name).contains("--" + option);
+            boolean isFlag = call.getJSONObject("options").get(option).equals("true")
+                    && command.flags().contains("--" + option);
+            assertThat(isFlag ? command.flags() : command.valued()).as(name).contains("--" + option);
         }
     }
 }
