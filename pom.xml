@@ -78,6 +78,8 @@
     <module>vm-manager/containers</module>
     <module>repository-index/peers</module>
     <module>repository-index/maven</module>
+    <module>repository-index/delta</module>
+    <module>minimal-core/updater</module>
     <module>component-manager/director</module>
     <module>bundles/shell/api</module>
     <module>bundles/shell/provider</module>
