@@ -5,7 +5,9 @@ import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.MethodBuilder;
 import java.lang.classfile.MethodElement;
+import java.util.Map;
 import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
 import jdk.tools.jlink.internal.PluginRepository;
 import jdk.tools.jlink.plugin.Plugin;
 import jdk.tools.jlink.plugin.ResourcePool;
@@ -13,7 +15,8 @@ import jdk.tools.jlink.plugin.ResourcePoolBuilder;
 import jdk.tools.jlink.plugin.ResourcePoolEntry;
 
 /// Runs jlink with the added option `--compact-constant-pools`. `--strip-debug` removes the tables of local variables,
-/// but leaves their names and types in the constant pools. This option removes the entries that nothing refers to.
+/// but leaves their names and types in the constant pools. This option removes the entries that nothing refers to,
+/// and stores frequent strings once ([SharedStrings]).
 public final class Linker implements Plugin {
     /// The original stack maps are copied, because computing them would load classes.
     private static final ClassFile CLASS_FILES = ClassFile.of(
@@ -39,8 +42,12 @@ public final class Linker implements Plugin {
 
     @Override
     public ResourcePool transform(ResourcePool in, ResourcePoolBuilder out) {
+        Map<String, byte[]> classes = in.entries()
+                .filter(Linker::isClass)
+                .collect(Collectors.toMap(ResourcePoolEntry::path, entry -> compact(entry.contentBytes())));
+        var strings = new SharedStrings(in, classes.values());
         in.transformAndCopy(
-                entry -> isClass(entry) ? entry.copyWithContent(compact(entry.contentBytes())) : entry, out);
+                entry -> isClass(entry) ? strings.share(entry.copyWithContent(classes.get(entry.path()))) : entry, out);
         return out.build();
     }
 

@@ -24,11 +24,14 @@ public final class Assembler {
     private static final Set<String> PACKED = Set.of(
             "bft",
             "containers",
+            "federation",
             "http",
             "ipfs",
+            "ipfs.public",
             "jobs",
             "kubernetes",
             "libp2p.mdns",
+            "libp2p.nat",
             "mail",
             "market",
             "mesh",
@@ -44,8 +47,8 @@ public final class Assembler {
             "telemetry",
             "wasm");
 
-    /// The core's bundles that contain large libraries. Packing them would slow the boot.
-    private static final String TRIMMED = "(h2|libp2p|storage|shell|component\\.director)-[0-9].*";
+    /// The core's bundles that are or contain libraries. Packing them would slow the boot.
+    private static final String TRIMMED = "(h2|libp2p|storage|shell|component\\.director|org\\..*)-[0-9].*";
 
     private Assembler() {}
 
@@ -60,7 +63,7 @@ public final class Assembler {
         name(dist, args[4]);
         Files.writeString(dist.resolve(HomeFormat.FILE), HomeFormat.CURRENT + "\n");
         Files.write(dist.resolve("core/00-core/build"), output(args[5]));
-        try (Stream<Path> jars = Files.walk(dist.resolve("core"))) {
+        try (Stream<Path> jars = Files.walk(dist)) {
             for (Path jar : jars.filter(file -> file.getFileName().toString().matches(TRIMMED))
                     .toList()) {
                 JarTrimmer.trim(jar);

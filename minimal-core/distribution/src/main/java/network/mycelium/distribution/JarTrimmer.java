@@ -4,9 +4,20 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
@@ -28,7 +39,14 @@ final class JarTrimmer {
             || name.startsWith("org/bouncycastle/crypto/digests/")
                     && !name.matches(".*/(SHA256|SHA512|General|Long|Encodable|Utils|SHAKE|Keccak).*");
 
-    private static final Predicate<String> UNUSED = UNUSED_OF_H2.or(UNUSED_OF_CURVES);
+    /// OSGI-OPT has the sources of OSGi's own bundles.
+    private static final Predicate<String> UNUSED =
+            UNUSED_OF_H2.or(UNUSED_OF_CURVES).or(name -> name.startsWith("OSGI-OPT/"));
+
+    private static final Pattern CURVE_CLASS = Pattern.compile("org[./]bouncycastle[./][\\w$./]+");
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Entry(String name, LocalDateTime time, byte[] content) {}
 
     private JarTrimmer() {}
 
@@ -37,20 +55,53 @@ final class JarTrimmer {
     }
 
     private static byte[] trim(byte[] archive) throws IOException {
-        var bytes = new ByteArrayOutputStream(archive.length);
-        try (var in = new ZipInputStream(new ByteArrayInputStream(archive));
-                var out = new ZipOutputStream(bytes)) {
-            out.setLevel(9);
+        List<Entry> entries = new ArrayList<>();
+        try (var in = new ZipInputStream(new ByteArrayInputStream(archive))) {
             for (ZipEntry entry; (entry = in.getNextEntry()) != null; ) {
                 if (!UNUSED.test(entry.getName())) {
-                    var kept = new ZipEntry(entry.getName());
-                    kept.setTimeLocal(entry.getTimeLocal());
+                    entries.add(new Entry(entry.getName(), entry.getTimeLocal(), content(entry.getName(), in)));
+                }
+            }
+        }
+        Set<String> unreachable = unreachableCurves(entries);
+        var bytes = new ByteArrayOutputStream(archive.length);
+        try (var out = new ZipOutputStream(bytes)) {
+            out.setLevel(9);
+            for (Entry entry : entries) {
+                if (!unreachable.contains(entry.name())) {
+                    var kept = new ZipEntry(entry.name());
+                    kept.setTimeLocal(entry.time());
                     out.putNextEntry(kept);
-                    out.write(content(entry.getName(), in));
+                    out.write(entry.content());
                 }
             }
         }
         return bytes.toByteArray();
+    }
+
+    /// BouncyCastle's classes that no other class of the jar refers to, directly or through others.
+    private static Set<String> unreachableCurves(List<Entry> entries) {
+        Map<String, Entry> unreached = new HashMap<>();
+        Queue<Entry> reached = new ArrayDeque<>();
+        for (Entry entry : entries) {
+            if (entry.name().endsWith(".class")) {
+                if (CURVE_CLASS.matcher(entry.name()).lookingAt()) {
+                    unreached.put(entry.name(), entry);
+                } else {
+                    reached.add(entry);
+                }
+            }
+        }
+        while (!reached.isEmpty() && !unreached.isEmpty()) {
+            Matcher names = CURVE_CLASS.matcher(new String(reached.remove().content(), StandardCharsets.ISO_8859_1));
+            while (names.find()) {
+                Entry next = unreached.remove(names.group().replace('.', '/') + ".class");
+                if (next != null) {
+                    reached.add(next);
+                }
+            }
+        }
+        return unreached.keySet();
     }
 
     private static byte[] content(String name, InputStream in) throws IOException {
