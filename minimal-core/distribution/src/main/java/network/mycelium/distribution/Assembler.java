@@ -32,6 +32,8 @@ public final class Assembler {
             "kubernetes",
             "libp2p.mdns",
             "libp2p.nat",
+            "libp2p.portmap",
+            "libp2p.websocket",
             "mail",
             "market",
             "mesh",
@@ -45,10 +47,8 @@ public final class Assembler {
             "simulate",
             "spores",
             "telemetry",
+            "trust",
             "wasm");
-
-    /// The core's bundles that are or contain libraries. Packing them would slow the boot.
-    private static final String TRIMMED = "(h2|libp2p|storage|shell|component\\.director|org\\..*)-[0-9].*";
 
     private Assembler() {}
 
@@ -63,9 +63,10 @@ public final class Assembler {
         name(dist, args[4]);
         Files.writeString(dist.resolve(HomeFormat.FILE), HomeFormat.CURRENT + "\n");
         Files.write(dist.resolve("core/00-core/build"), output(args[5]));
+        // Packing these would slow the boot.
         try (Stream<Path> jars = Files.walk(dist)) {
-            for (Path jar : jars.filter(file -> file.getFileName().toString().matches(TRIMMED))
-                    .toList()) {
+            for (Path jar :
+                    jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
                 JarTrimmer.trim(jar);
             }
         }

@@ -37,8 +37,15 @@ final class ClassPacker {
             headers.putValue(CLASS_PATH, Objects.requireNonNullElse(headers.getValue(CLASS_PATH), ".") + "," + CLASSES);
             out.putNextEntry(entry(JarFile.MANIFEST_NAME));
             manifest.write(out);
+            // A directory without them is empty when its classes have moved.
+            List<String> resources = jar.stream()
+                    .map(ZipEntry::getName)
+                    .filter(name -> !name.endsWith("/") && !isClass(name))
+                    .toList();
             List<? extends ZipEntry> entries = jar.stream()
                     .filter(entry -> !entry.getName().equals(JarFile.MANIFEST_NAME))
+                    .filter(entry -> !entry.isDirectory()
+                            || resources.stream().anyMatch(name -> name.startsWith(entry.getName())))
                     .toList();
             var classes = new ByteArrayOutputStream();
             try (var inner = new ZipOutputStream(classes)) {

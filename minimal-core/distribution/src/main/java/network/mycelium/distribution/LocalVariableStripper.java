@@ -12,7 +12,7 @@ import java.lang.classfile.MethodElement;
 /// parameter names stay.
 final class LocalVariableStripper {
     /// New stack maps would need the class hierarchy of each library, so the original ones are copied.
-    private static final ClassFile CLASS_FILES = ClassFile.of(
+    static final ClassFile CLASS_FILES = ClassFile.of(
             ClassFile.DebugElementsOption.DROP_DEBUG,
             ClassFile.ConstantPoolSharingOption.NEW_POOL,
             ClassFile.StackMapsOption.DROP_STACK_MAPS,
