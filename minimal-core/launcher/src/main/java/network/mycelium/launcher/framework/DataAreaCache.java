@@ -14,6 +14,7 @@ import org.apache.felix.framework.Logger;
 import org.apache.felix.framework.cache.BundleArchive;
 import org.apache.felix.framework.cache.BundleCache;
 import org.apache.felix.framework.util.WeakZipFileFactory;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.connect.ModuleConnector;
@@ -26,6 +27,7 @@ final class DataAreaCache extends BundleCache {
     /// The framework property that takes an instance.
     static final String PROPERTY = "felix.bundlecache.impl";
 
+    private static final File DISCARDED = ProcessBuilder.Redirect.DISCARD.file();
     private static final Pattern SYSTEM_HOST =
             Pattern.compile("\\s*(system\\.bundle|org\\.apache\\.felix\\.framework)\\s*(;.*)?");
     /// The versions of the framework extensions that this process has installed, by name. They stay on its class path
@@ -36,6 +38,7 @@ final class DataAreaCache extends BundleCache {
     private final WeakZipFileFactory zipFiles = new WeakZipFileFactory(0);
     private final Map<String, String> configuration;
     private final Path areas;
+    private volatile boolean hasBundles;
 
     /// @param configuration the framework's
     /// @param areas the parent directory of all data areas
@@ -48,10 +51,7 @@ final class DataAreaCache extends BundleCache {
     @Override
     public BundleArchive create(long id, int startLevel, String location, InputStream in, ModuleConnector connector)
             throws Exception {
-        if (location.startsWith(CoreBundles.BY_REFERENCE)) {
-            // The core keeps its state in files of its own; what its libraries cache must not outlive their version.
-            return super.create(id, startLevel, location, in, connector);
-        }
+        hasBundles = true;
         Path root = Path.of(configuration.get(Constants.FRAMEWORK_STORAGE), "bundle" + id);
         try {
             return new Archive(root, id, startLevel, location, in, connector);
@@ -65,6 +65,12 @@ final class DataAreaCache extends BundleCache {
             }
             throw e;
         }
+    }
+
+    /// Felix rewrites the next bundle id at each installation, and reads it only when it starts on this storage.
+    @Override
+    public File getSystemBundleDataFile(String fileName) throws Exception {
+        return hasBundles && fileName.equals("bundle.id") ? DISCARDED : super.getSystemBundleDataFile(fileName);
     }
 
     /// Felix accepts any text as a symbolic name, so characters that could leave the directory are percent-encoded.
@@ -87,13 +93,24 @@ final class DataAreaCache extends BundleCache {
         }
     }
 
+    /// Keeps a bundle's state in memory. Felix would rewrite a file at each change, which no later start reads.
     private final class Archive extends BundleArchive {
-        /// Empty for a bundle without a symbolic name.
+        /// Empty for a bundle whose data area is in the cache.
         private final String name;
+
+        private int persistentState = Bundle.INSTALLED;
+        private int startLevel;
+        private long lastModified = System.currentTimeMillis();
 
         Archive(Path root, long id, int startLevel, String location, InputStream in, ModuleConnector connector)
                 throws Exception {
             super(logger, configuration, zipFiles, connector, root.toFile(), id, startLevel, location, in);
+            this.startLevel = startLevel;
+            if (location.startsWith(CoreBundles.BY_REFERENCE)) {
+                // The core keeps its state in files of its own; its libraries' caches must not outlive their version.
+                name = "";
+                return;
+            }
             try {
                 Map<String, Object> headers = getCurrentRevision().getManifestHeader();
                 Map<String, Object> known = headers == null ? Map.of() : headers;
@@ -104,6 +121,36 @@ final class DataAreaCache extends BundleCache {
                 close();
                 throw e;
             }
+        }
+
+        @Override
+        public synchronized int getPersistentState() {
+            return persistentState;
+        }
+
+        @Override
+        public synchronized void setPersistentState(int persistentState) {
+            this.persistentState = persistentState;
+        }
+
+        @Override
+        public synchronized int getStartLevel() {
+            return startLevel;
+        }
+
+        @Override
+        public synchronized void setStartLevel(int startLevel) {
+            this.startLevel = startLevel;
+        }
+
+        @Override
+        public synchronized long getLastModified() {
+            return lastModified;
+        }
+
+        @Override
+        public synchronized void setLastModified(long lastModified) {
+            this.lastModified = lastModified;
         }
 
         @Override

@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import network.mycelium.launcher.TestDistribution;
 import org.apache.felix.framework.Felix;
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +23,9 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
+import org.osgi.framework.startlevel.BundleStartLevel;
+import org.osgi.framework.startlevel.FrameworkStartLevel;
+import org.osgi.framework.wiring.FrameworkWiring;
 
 class DataAreaCacheTest {
     @TempDir
@@ -62,6 +68,27 @@ class DataAreaCacheTest {
         next.uninstall();
         assertFalse(Files.exists(home.resolve("cache/bundle1")));
         assertEquals("1", Files.readString(home.resolve("areas/counter/n")));
+    }
+
+    @Test
+    void a_bundle_keeps_its_start_state_and_level_through_a_refresh() throws Exception {
+        Bundle first = install("first", TestDistribution.jar("first", Content.class));
+        Bundle bundle = install("second", TestDistribution.jar("second", Content.class));
+        var level = bundle.adapt(BundleStartLevel.class);
+        level.setStartLevel(7);
+        // Waits for the start level thread, which handles one request after the other.
+        var raised = new CountDownLatch(1);
+        framework.adapt(FrameworkStartLevel.class).setStartLevel(2, _ -> raised.countDown());
+        raised.await();
+        bundle.start();
+        var refreshed = new CountDownLatch(1);
+        framework.adapt(FrameworkWiring.class).refreshBundles(List.of(bundle), _ -> refreshed.countDown());
+        refreshed.await();
+
+        assertEquals(first.getBundleId() + 1, bundle.getBundleId());
+        assertEquals(7, level.getStartLevel());
+        assertTrue(level.isPersistentlyStarted());
+        assertFalse(first.adapt(BundleStartLevel.class).isPersistentlyStarted());
     }
 
     @Test
