@@ -180,7 +180,9 @@ final class ChangeRunner {
 
         private void addBeside() throws ComponentException {
             List<Bundle> added = install();
-            start(added, added, added);
+            if (!added.isEmpty()) {
+                start(added, added, added);
+            }
             if (state.isPresent()) {
                 state.get().transfer();
             }

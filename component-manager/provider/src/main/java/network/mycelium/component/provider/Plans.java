@@ -1,5 +1,7 @@
 package network.mycelium.component.provider;
 
+import java.util.List;
+import java.util.Map;
 import network.mycelium.component.Change;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
@@ -11,8 +13,10 @@ import network.mycelium.component.provider.plan.Draft;
 final class Plans {
     private final Changes changes;
     private final Preparation preparation;
-    /// The last plan, so that it need not be resolved again. An unload always is, because leases may have been granted.
-    private volatile Draft lastDraft;
+    /// The last plan, so that it need not be resolved again. Guarded by the lock.
+    private Draft lastDraft;
+    /// The leases that it was made with. An unload is planned again if they changed.
+    private Map<String, List<String>> lastHolders;
 
     Plans(Changes changes, Preparation preparation) {
         this.changes = changes;
@@ -24,6 +28,7 @@ final class Plans {
         try {
             Draft draft = changes.draft(change);
             lastDraft = draft;
+            lastHolders = changes.runtimes().holders();
             return draft.plan();
         } finally {
             changes.lock().unlock();
@@ -65,7 +70,8 @@ final class Plans {
         boolean current = shown != null
                 && shown.plan() == plan
                 && plan.generation() == changes.set().generation()
-                && plan.change().kind() != Change.Kind.UNLOAD;
+                && (plan.change().kind() != Change.Kind.UNLOAD
+                        || lastHolders.equals(changes.runtimes().holders()));
         Draft draft = current ? shown : changes.draft(plan.change());
         if (!draft.plan().install().equals(plan.install())
                 || !draft.plan().stop().equals(plan.stop())

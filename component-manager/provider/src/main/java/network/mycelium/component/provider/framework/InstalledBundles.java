@@ -60,7 +60,7 @@ public final class InstalledBundles {
         this.context = context;
         this.startTimeout = startTimeout;
         this.stopTimeout = stopTimeout;
-        this.slow = new SlowStops(context, patience, bundle -> refresh(List.of(bundle)));
+        this.slow = new SlowStops(context, patience, _ -> refresh());
         this.hook = new WiringHook(context);
         MovedTypeWeaver.watch(context);
     }
@@ -302,7 +302,6 @@ public final class InstalledBundles {
             starter.retire();
         }
         List<String> problems = new ArrayList<>();
-        List<Bundle> removed = new ArrayList<>();
         for (Bundle bundle : bundles) {
             String problem = stop(bundle);
             if (!problem.isEmpty()) {
@@ -313,12 +312,11 @@ public final class InstalledBundles {
             }
             try {
                 bundle.uninstall();
-                removed.add(bundle);
             } catch (BundleException | IllegalStateException e) {
                 problems.add(bundle.getSymbolicName() + ": " + e.getMessage());
             }
         }
-        refresh(removed);
+        refresh();
         return problems;
     }
 
@@ -330,10 +328,9 @@ public final class InstalledBundles {
                 .toList();
     }
 
-    private void refresh(List<Bundle> removed) {
-        // Also those left over from earlier removals: their last user may have gone now.
+    /// Felix releases a bundle that nobody uses when it is uninstalled. Others are pending until their last user goes.
+    private void refresh() {
         Set<Bundle> pending = new HashSet<>(wiring().getRemovalPendingBundles());
-        pending.addAll(removed);
         pending.removeIf(b -> b.getState() != Bundle.UNINSTALLED);
         List<Bundle> free = refreshable(pending, wiring());
         if (!free.isEmpty() && !awaitRefresh(free)) {
@@ -354,7 +351,7 @@ public final class InstalledBundles {
         }
         return Uninterruptible.call("component-rewiring", () -> {
             boolean done = awaitRefresh(bundles);
-            refresh(List.of());
+            refresh();
             return done ? "" : "the framework did not refresh them within " + seconds(stopTimeout.get());
         });
     }
