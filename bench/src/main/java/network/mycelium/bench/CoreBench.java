@@ -14,8 +14,8 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.provider.publish.RepositoryPublisher;
 import network.mycelium.testkit.Metric;
 
-/// The core beside Apache Karaf minimal: both on a pseudo terminal, in turns, until the prompt appears; then
-/// idle; then small bundles are loaded. Medians.
+/// The core beside Apache Karaf minimal: both on a pseudo terminal, in turns, until the prompt appears and a first
+/// command is answered; then idle; then small bundles are loaded. Medians.
 public final class CoreBench {
     private static final String KARAF = "KARAF";
     private static final int BOOTS = Integer.getInteger("boots", 7);
@@ -97,11 +97,16 @@ public final class CoreBench {
         try (Terminal terminal = ours ? mycelium() : karaf()) {
             terminal.await(ours ? "mycelium> " : "@root()> ");
             double millis = (System.nanoTime() - start) / 1e6;
+            // A prompt can appear before the boot has ended.
+            terminal.type(ours ? "component list --json" : "bundle:list");
+            terminal.await(ours ? "[]" : "START LEVEL");
+            double answered = (System.nanoTime() - start) / 1e6;
             double cpu = terminal.cpuSeconds();
             Thread.sleep(IDLE_MILLIS);
             double idle = (terminal.cpuSeconds() - cpu) * 1000 / IDLE_MILLIS * 100;
             if (!warmUp) {
                 add(ours, "boot to prompt", "ms", millis);
+                add(ours, "boot to first answer", "ms", answered);
                 add(ours, "boot CPU time", "ms", cpu * 1000);
                 add(ours, "idle RSS", "MB", terminal.residentBytes() / 1e6);
                 add(ours, "idle CPU after boot", "%", idle);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.shell.CommandLine;
@@ -40,24 +41,32 @@ import org.osgi.framework.BundleContext;
 final class Console {
     private final Terminal terminal;
     private final GogoShell shell;
+    private final BootGate boot;
     private final ConsoleScripts scripts;
     private final User user;
-    private final LineReader reader;
+    private final QuickLineReader reader;
     /// The command that runs.
     private volatile Call running;
 
     private volatile boolean gone;
 
-    Console(BundleContext context, Terminal terminal, GogoShell shell, ConsoleScripts scripts, User user) {
+    Console(
+            BundleContext context,
+            Terminal terminal,
+            GogoShell shell,
+            BootGate boot,
+            ConsoleScripts scripts,
+            User user) {
         this.terminal = terminal;
         this.shell = shell;
+        this.boot = boot;
         this.scripts = scripts;
         this.user = user;
         this.reader = reader(context);
         scripts.state().variables().putAll(Map.of(".terminal", terminal, ".reader", reader));
     }
 
-    private LineReader reader(BundleContext context) {
+    private QuickLineReader reader(BundleContext context) {
         var parser = new DefaultParser();
         parser.setEscapeChars(null);
         Map<String, Object> variables = new HashMap<>();
@@ -76,8 +85,17 @@ final class Console {
         variables.put(LineReader.HISTORY_FILE_SIZE, ConsoleHistory.MAX_LINES);
         var quick = new QuickLineReader(terminal, "mycelium", variables, new ConsoleHistory());
         quick.setParser(parser);
-        quick.setCompleter(new CommandCompleter(shell.commands(), shell.groups(), user));
+        var completer = new CommandCompleter(shell.commands(), shell.groups(), user);
+        quick.setCompleter((by, line, candidates) -> {
+            awaitCommands();
+            completer.complete(by, line, candidates);
+        });
         return quick;
+    }
+
+    /// See [QuickLineReader#setInputWaits]. Call it before [#run].
+    void setInputWaits(BooleanSupplier inputWaits) {
+        reader.setInputWaits(inputWaits);
     }
 
     /// Returns when its user leaves or the terminal is closed.
@@ -149,6 +167,7 @@ final class Console {
         terminal.handle(Signal.INT, signal -> {
             var _ = begun.thenAccept(call -> call.cancel("Ctrl-C"));
         });
+        awaitCommands();
         // `cd` changes where the paths of commands start.
         var caller = new User(
                 user.name(),
@@ -165,6 +184,15 @@ final class Console {
             hangUp();
         }
         return call;
+    }
+
+    /// Waits until the core's commands are there, or the thread is interrupted.
+    private void awaitCommands() {
+        try {
+            boot.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /// Commands of other bundles are made for Gogo, which evaluates what stands after them.

@@ -39,6 +39,7 @@ import org.jline.terminal.Terminal;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
@@ -78,9 +79,14 @@ public final class GogoShell implements Shell {
         this.processor = processor;
         this.threads = threads;
         this.boot = boot;
-        this.commands = new Commands(context);
+        this.commands = Commands.watching(context);
         this.groups = groups;
         this.onDemand = new OnDemand(commands);
+    }
+
+    @Deactivate
+    void deactivate() {
+        commands.stopWatching();
     }
 
     @Override
@@ -88,14 +94,13 @@ public final class GogoShell implements Shell {
         return new RemoteSession(this, in, out, screen, user);
     }
 
-    /// Runs an interactive session until the user leaves.
+    /// Runs an interactive session until the user leaves. The user can type while the node still starts.
     ///
     /// @param begins is told before the first prompt
-    void interact(Terminal terminal, User user, Consumer<Console> begins) throws InterruptedException {
-        boot.await();
+    void interact(Terminal terminal, User user, Consumer<Console> begins) {
         var first = new State(user.directory(), new HashMap<>());
         try (var scripts = new ConsoleScripts(first)) {
-            var console = new Console(context, terminal, this, scripts, user);
+            var console = new Console(context, terminal, this, boot, scripts, user);
             begins.accept(console);
             console.run();
         }

@@ -67,8 +67,6 @@ final class RemoteSession implements Shell.Session {
                 input.console = console;
                 terminal.resume();
             });
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -1,6 +1,9 @@
 package network.mycelium.shell.provider;
 
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CancellationException;
@@ -24,14 +27,16 @@ import org.osgi.service.component.annotations.ReferencePolicyOption;
 /// The shell on the terminal that the node was started from, if it was started interactively. Leaving it stops
 /// the node.
 ///
-/// What the terminal can do is learnt while the rest of the node starts: that takes as long as a fifth of a boot.
-/// The prompt comes with the shell and its commands.
+/// The terminal is opened and the prompt appears while the rest of the node starts. Commands wait at the [BootGate].
 @Component(service = SystemConsole.class, immediate = true)
 public final class SystemConsole {
     private static final Logger LOG = System.getLogger(SystemConsole.class.getName());
 
     private static final Shell.User USER =
             new Shell.User("operator", System.getProperty("user.name"), Access.FULL, Shell.Origin.TERMINAL);
+
+    /// Never read or closed. Gogo replaces `System.in`.
+    private static final InputStream STDIN = new FileInputStream(FileDescriptor.in);
 
     private final BundleContext context;
     private final CompletableFuture<GogoShell> ready = new CompletableFuture<>();
@@ -65,16 +70,26 @@ public final class SystemConsole {
         Thread.currentThread().setContextClassLoader(SystemConsole.class.getClassLoader());
         try (Terminal system = open()) {
             terminal = system;
-            ready.join().interact(system, USER, console -> prompting = true);
+            ready.join().interact(system, USER, console -> {
+                console.setInputWaits(SystemConsole::inputWaits);
+                prompting = true;
+            });
             if (!closed) {
                 context.getBundle(0).stop();
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (CancellationException e) {
             LOG.log(Level.DEBUG, "the node stopped before its first prompt", e);
         } catch (IOException | BundleException e) {
             LOG.log(Level.ERROR, "the console ended", e);
+        }
+    }
+
+    private static boolean inputWaits() {
+        try {
+            return STDIN.available() > 0;
+        } catch (IOException e) {
+            // The next read reports it.
+            return false;
         }
     }
 

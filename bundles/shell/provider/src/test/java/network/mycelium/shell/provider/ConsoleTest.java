@@ -22,6 +22,7 @@ import network.mycelium.node.command.LoadableCommands.Loadable;
 import network.mycelium.shell.Shell;
 import network.mycelium.shell.Shell.Origin;
 import network.mycelium.shell.Shell.User;
+import network.mycelium.shell.provider.command.CoreCommands;
 import network.mycelium.shell.provider.terminal.CommandCompleter;
 import org.jline.reader.Candidate;
 import org.jline.reader.Parser;
@@ -88,6 +89,24 @@ class ConsoleTest {
         assertThat(session(OWNER, "network promote cel\tx\r\u0004")).contains("promote [cellar, x]");
         assertThat(session(OWNER, "network invite --acc\tread\t\r\u0004")).contains("invite [] read-only");
         assertThat(session(OWNER, "test:ec\tx\r\u0004")).contains("echo [x]");
+    }
+
+    @Test
+    void the_prompt_appears_while_the_node_starts_and_what_is_typed_waits_for_the_commands() throws Exception {
+        test = new TestShell(home, 0);
+        var out = new ByteArrayOutputStream();
+        var typed = new PipedOutputStream();
+        try (var terminal =
+                new ExternalTerminal("early", "xterm", new PipedInputStream(typed), out, StandardCharsets.UTF_8)) {
+            typed.write("component lo\tgreeter\nexit\n".getBytes(StandardCharsets.UTF_8));
+            Thread session = Thread.ofPlatform().start(() -> test.shell.interact(terminal, OWNER, _ -> {}));
+            await().until(() -> out.toString(StandardCharsets.UTF_8).contains("mycelium> component lo"));
+
+            node();
+            test.boot.bind(new CoreCommands() {});
+            session.join();
+        }
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("load [greeter]");
     }
 
     @Test

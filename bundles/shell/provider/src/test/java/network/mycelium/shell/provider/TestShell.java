@@ -28,6 +28,8 @@ import org.apache.felix.service.command.CommandProcessor;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceEvent;
+import org.osgi.framework.ServiceListener;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
@@ -60,14 +62,24 @@ public final class TestShell {
     /// Commands of components that are not loaded.
     public LoadableCommands loadable;
 
+    final BootGate boot;
+    private final int startLevel;
+    private volatile ServiceListener listener;
     private long lastService;
 
     public TestShell(Path home) {
+        this(home, 1);
+    }
+
+    /// @param startLevel 0 for a node that still starts
+    TestShell(Path home, int startLevel) {
         this.home = home;
+        this.startLevel = startLevel;
         this.gogo = new CommandProcessorImpl(THREADS);
         this.context = context();
         this.groups = new CommandGroups(context);
-        this.shell = new GogoShell(context, gogo, THREADS, new BootGate(context), groups);
+        this.boot = new BootGate(context);
+        this.shell = new GogoShell(context, gogo, THREADS, boot, groups);
         recorder(a -> record.add(a.toString()));
     }
 
@@ -82,13 +94,14 @@ public final class TestShell {
     }
 
     private BundleContext context() {
-        var level = Fakes.of(FrameworkStartLevel.class, Map.of("getStartLevel", a -> 1));
+        var level = Fakes.of(FrameworkStartLevel.class, Map.of("getStartLevel", a -> startLevel));
         var system = Fakes.of(Bundle.class, Map.of("adapt", a -> level));
         return Fakes.of(
                 BundleContext.class,
                 Map.of(
                         "getBundle", a -> system,
                         "addFrameworkListener", a -> null,
+                        "addServiceListener", Fakes.doing(a -> listener = (ServiceListener) a.getFirst()),
                         "getProperty", a -> a.getFirst().equals("mycelium.home") ? home.toString() : null,
                         "getAllServiceReferences", a -> commands.toArray(ServiceReference<?>[]::new),
                         "getServiceReference",
@@ -109,8 +122,10 @@ public final class TestShell {
         String scope = properties.get(CommandProcessor.COMMAND_SCOPE).toString();
         String name = properties.get(CommandProcessor.COMMAND_FUNCTION).toString();
         gogo.addCommand(scope, target, name);
+        listener.serviceChanged(new ServiceEvent(ServiceEvent.REGISTERED, reference));
         return Fakes.of(ServiceRegistration.class, Map.of("unregister", Fakes.doing(a -> {
             commands.remove(reference);
+            listener.serviceChanged(new ServiceEvent(ServiceEvent.UNREGISTERING, reference));
             gogo.removeCommand(scope, name, target);
         })));
     }

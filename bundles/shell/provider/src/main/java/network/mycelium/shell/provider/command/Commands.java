@@ -10,6 +10,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ import network.mycelium.node.command.UsageException;
 import network.mycelium.shell.provider.script.ScriptSession;
 import org.apache.felix.gogo.runtime.SyntaxError;
 import org.apache.felix.service.command.CommandProcessor;
+import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
@@ -45,12 +48,39 @@ public final class Commands {
 
     private final BundleContext context;
 
+    /// Null unless it is [#watching]. Replaced by a new one whenever a command comes, changes or goes.
+    private volatile AtomicReference<Map<String, KnownCommand>> cache;
+
+    private final AllServiceListener listener = _ -> cache = new AtomicReference<>();
+
     public Commands(BundleContext context) {
         this.context = context;
     }
 
-    /// By name. Gogo does not tell upper case from lower case.
+    /// One that reads the service registry only after a change, until [#stopWatching].
+    public static Commands watching(BundleContext context) {
+        var commands = new Commands(context);
+        try {
+            context.addServiceListener(commands.listener, FILTER);
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+        commands.cache = new AtomicReference<>();
+        return commands;
+    }
+
+    public void stopWatching() {
+        context.removeServiceListener(listener);
+        cache = null;
+    }
+
+    /// By name, unmodifiable. Gogo does not tell upper case from lower case.
     public Map<String, KnownCommand> all() {
+        AtomicReference<Map<String, KnownCommand>> current = cache;
+        return current == null ? read() : current.updateAndGet(all -> all == null ? read() : all);
+    }
+
+    private Map<String, KnownCommand> read() {
         Map<String, KnownCommand> all = new TreeMap<>();
         for (ServiceReference<?> service : services()) {
             Object scope = service.getProperty(CommandProcessor.COMMAND_SCOPE);
@@ -59,7 +89,7 @@ public final class Commands {
                 all.merge(name, KnownCommand.of(name, service), KnownCommand::and);
             }
         }
-        return all;
+        return Collections.unmodifiableMap(all);
     }
 
     /// Those that would come with a component which is not loaded.
@@ -132,7 +162,7 @@ public final class Commands {
         if (known.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, KnownCommand> all = all();
+        Map<String, KnownCommand> all = new TreeMap<>(all());
         known.forEach(all::putIfAbsent);
         return find(all, words);
     }

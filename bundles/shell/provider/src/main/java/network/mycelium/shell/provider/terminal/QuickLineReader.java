@@ -2,23 +2,38 @@ package network.mycelium.shell.provider.terminal;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jline.reader.Reference;
 import org.jline.reader.Widget;
 import org.jline.reader.impl.LineReaderImpl;
 import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Terminal;
 
-/// JLine's reader of lines, ready 100 ms sooner on a cold JVM: of its 155 widgets, each of which is a lambda that has
-/// to
-/// be linked, it makes at once those behind the keys that everybody presses, and the rest when one of them is wanted.
+/// JLine's line reader, with less work. It creates the widgets of common keys at once, and the rest of the 155 when one
+/// of them is needed. It does not redraw the line after each character while more input waits.
 ///
 /// Used by one thread, as JLine's own.
 public final class QuickLineReader extends LineReaderImpl {
     private static final String CALLBACK = "callback-";
 
+    private BooleanSupplier inputWaits = () -> false;
+    private boolean inserted;
+
     public QuickLineReader(Terminal terminal, String appName, Map<String, Object> variables, DefaultHistory history) {
         super(terminal, appName, variables);
         setHistory(history);
+    }
+
+    /// @param inputWaits whether the terminal has unread input; JLine's streams do not report it
+    public void setInputWaits(BooleanSupplier inputWaits) {
+        this.inputWaits = inputWaits;
+    }
+
+    @Override
+    public boolean redisplay() {
+        boolean skip = inserted && inputWaits.getAsBoolean();
+        inserted = false;
+        return skip || super.redisplay();
     }
 
     /// Called by the constructor of the class above: nothing of this object is there yet.
@@ -102,6 +117,7 @@ public final class QuickLineReader extends LineReaderImpl {
 
         @Override
         public boolean apply() {
+            inserted = common == Common.SELF_INSERT;
             return switch (common) {
                 case SELF_INSERT -> selfInsert();
                 case ACCEPT_LINE -> acceptLine();

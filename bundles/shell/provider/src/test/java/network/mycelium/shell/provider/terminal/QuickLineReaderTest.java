@@ -6,6 +6,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.jline.reader.LineReader;
 import org.jline.reader.Reference;
@@ -14,6 +16,7 @@ import org.jline.reader.impl.history.DefaultHistory;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
+import org.jline.utils.AttributedString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +59,22 @@ class QuickLineReaderTest {
             assertThat(reader(ours).readLine("> "))
                     .isEqualTo(line)
                     .isEqualTo(new LineReaderImpl(theirs, "test", Map.of()).readLine("> "));
+        }
+    }
+
+    @Test
+    void a_line_is_drawn_once_if_its_characters_arrive_together() throws Exception {
+        try (Terminal terminal = terminal("pasted\r")) {
+            List<String> drawn = new ArrayList<>();
+            QuickLineReader reader = reader(terminal);
+            reader.setInputWaits(() -> reader.getBuffer().length() < "pasted".length());
+            reader.setHighlighter((_, line) -> {
+                drawn.add(line);
+                return new AttributedString(line);
+            });
+
+            assertThat(reader.readLine("> ")).isEqualTo("pasted");
+            assertThat(drawn).containsOnly("", "pasted");
         }
     }
 
