@@ -35,6 +35,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.view.CharterView;
+import network.mycelium.identity.provider.view.MemberCache;
 import network.mycelium.identity.provider.view.MemberView;
 import network.mycelium.identity.provider.view.Rejection;
 import network.mycelium.libp2p.PeerId;
@@ -56,11 +57,12 @@ public final class NetworkDocuments {
     private final InstantSource clock;
     private final DocumentArchive archive;
     private final NetworkState state;
-    /// Guarded by this, as are the files, `shown`, `members`, `credentials` and `viewClock`.
+    /// Guarded by this, as are the files, `shown`, `members`, `memberCache`, `credentials` and `viewClock`.
     private final DocumentStore store;
 
     private final ShownStatements shown;
     private final ShownMembers members = new ShownMembers();
+    private final MemberCache memberCache = new MemberCache();
     private final MemberCredentials credentials;
     private final ViewClock viewClock;
     private final List<Alarm> raised = new ArrayList<>();
@@ -121,7 +123,7 @@ public final class NetworkDocuments {
 
     /// Reads what is shown now.
     public synchronized <T> T view(Function<MemberView, T> question) {
-        return question.apply(new MemberView(store.holding(), now()));
+        return question.apply(new MemberView(store.holding(), now(), memberCache));
     }
 
     /// All members, expired ones too; see [ShownMembers].

@@ -32,9 +32,16 @@ public final class MemberView {
 
     private final Holding holding;
     private final long now;
+    private final MemberCache cache;
 
     /// @param now see [Holding#now]
     public MemberView(Holding holding, long now) {
+        this(holding, now, new MemberCache());
+    }
+
+    /// @param cache of earlier views of the same store
+    public MemberView(Holding holding, long now, MemberCache cache) {
+        this.cache = cache;
         this.holding = holding;
         this.now = now;
     }
@@ -63,6 +70,7 @@ public final class MemberView {
                 states.put(member.peer(), state.map(this::standing).orElse(State.REVOKED));
             }
         }
+        cache.retain(id -> holding.member(id).isPresent());
         return MemberNames.distinct(List.copyOf(found.values())).stream()
                 .map(member -> new MemberStatus(member, states.getOrDefault(member.peer(), State.MEMBER)))
                 .toList();
@@ -147,6 +155,11 @@ public final class MemberView {
     }
 
     private Member member(MemberState state) {
+        boolean excluded = isExcluded(state);
+        return cache.get(state, excluded, holding.operators(), () -> member(state, excluded));
+    }
+
+    private Member member(MemberState state, boolean excluded) {
         var body = state.member();
         return new Member(
                 state.key().map(NodeSigner::peer).orElseGet(() -> PeerId.parse(state.id())),
@@ -157,7 +170,7 @@ public final class MemberView {
                 issuer(state.certificate()),
                 Instant.ofEpochMilli(state.certificate().statement().said()),
                 instant(state.expires()),
-                isExcluded(state),
+                excluded,
                 formerKeys(state));
     }
 
@@ -183,7 +196,7 @@ public final class MemberView {
     private static Map<String, String> labels(MemberState state) {
         Map<String, String> labels = new LinkedHashMap<>();
         state.member().labels().forEach(label -> labels.put(label.name(), label.value()));
-        return labels;
+        return Collections.unmodifiableMap(labels);
     }
 
     /// The last first; the id is a key of it, too.
