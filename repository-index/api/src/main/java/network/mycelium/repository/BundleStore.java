@@ -34,6 +34,14 @@ public interface BundleStore {
     ///     STORAGE if the disk refused them; INVALID if it is not what its publisher signed
     Loaded load(BundleRef bundle, LongConsumer progress) throws RepositoryException;
 
+    /// As [#load], for a delta that leads to the bundle. The delta is checked against its digest and size, and members
+    /// can then download it from this node.
+    ///
+    /// @since 1.5
+    default Loaded loadDelta(BundleRef bundle, BundleDelta delta) throws RepositoryException {
+        throw new RepositoryException(RepositoryException.Kind.UNAVAILABLE, "This cache stores no deltas.");
+    }
+
     /// A bundle in the cache.
     ///
     /// @param source where it came from: `cache`, or the name of the [BundleSource]

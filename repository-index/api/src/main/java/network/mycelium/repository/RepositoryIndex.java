@@ -113,6 +113,13 @@ public interface RepositoryIndex {
         return List.of();
     }
 
+    /// The deltas that lead to a bundle, as signed indexes list them.
+    ///
+    /// @since 1.5
+    default List<BundleDelta> deltas(BundleRef bundle) {
+        return List.of();
+    }
+
     /// The component's name that a bundle provides (`mycelium.component`), if it does.
     Optional<String> componentOf(BundleRef bundle);
 

@@ -25,6 +25,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleSource;
 import network.mycelium.repository.BundleStore;
@@ -232,8 +233,27 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
 
     /// For as long as the network uses what this node published.
     private void retain(String publisher, List<BundleRef> bundles) {
-        store.retain(
-                OWNER + " " + publisher, bundles.stream().map(BundleRef::sha256).toList());
+        List<String> digests = new ArrayList<>();
+        for (BundleRef bundle : bundles) {
+            digests.add(bundle.sha256());
+            indexes.deltas(bundle).forEach(delta -> digests.add(delta.sha256()));
+        }
+        store.retain(OWNER + " " + publisher, digests);
+    }
+
+    /// Members download the whole bundle if a delta is missing, so the offer stands without it.
+    private void loadDeltas(BundleRef bundle, Path from) {
+        for (BundleDelta delta : indexes.deltas(bundle)) {
+            try {
+                if (delta.location()
+                        .getPath()
+                        .startsWith(from.toUri().normalize().getPath())) {
+                    store.loadDelta(bundle, delta);
+                }
+            } catch (RepositoryException e) {
+                LOG.log(Level.WARNING, "a delta of {0} is not offered: {1}", bundle.id(), e.getMessage());
+            }
+        }
     }
 
     @Override
@@ -246,6 +266,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         try {
             for (BundleRef ref : all) {
                 store.load(ref, bytes -> {});
+                loadDeltas(ref, from);
             }
             retain(publisher, all);
         } finally {
@@ -328,6 +349,10 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     public InputStream open(BundleRef bundle) throws IOException {
         if (bundle.size() > Integer.MAX_VALUE) {
             throw new IOException("it has %d bytes, which is more than a node can fetch".formatted(bundle.size()));
+        }
+        // Each bundle of an approved index has a signature of its own; a delta has none.
+        if (bundle.signature().isEmpty()) {
+            return fetcher.fetchDelta(bundle.sha256(), (int) bundle.size());
         }
         return fetcher.fetch(
                 bundle.sha256(), (int) bundle.size(), bundle.chunks(), new NearbyChunks(bundle, indexes, store));

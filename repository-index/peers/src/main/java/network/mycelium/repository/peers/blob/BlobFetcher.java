@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
@@ -67,6 +68,18 @@ public final class BlobFetcher implements AutoCloseable {
     /// @return its bytes from the disk; close it, for until then they stay there
     /// @throws IOException telling what happened with each peer
     public InputStream fetch(String sha256, int size, List<Chunk> chunks, Transfer.Nearby nearby) throws IOException {
+        return fetch(sha256, size, chunks, nearby, this::ban);
+    }
+
+    /// Fetches a delta. A member that sends a wrong one is not banned, because it is asked for the whole bundle next.
+    public InputStream fetchDelta(String sha256, int size) throws IOException {
+        return fetch(sha256, size, List.of(), NearbyChunks.NONE, _ -> {});
+    }
+
+    /// @param corrupt receives each member that sent a wrong chunk
+    private InputStream fetch(
+            String sha256, int size, List<Chunk> chunks, Transfer.Nearby nearby, Consumer<PeerId> corrupt)
+            throws IOException {
         List<Chunk> parts = chunks.isEmpty() ? List.of(new Chunk(sha256, size)) : chunks;
         partials.makeRoom(sha256);
         var transfer = new Transfer(parts, partials.file(sha256), hurry);
@@ -77,7 +90,7 @@ public final class BlobFetcher implements AutoCloseable {
                 LOG.log(Level.INFO, "{0} of {1} bytes are taken from what is here already", saved, size);
             }
             underWay.putIfAbsent(sha256, transfer);
-            fetch(sha256, transfer);
+            fetch(sha256, transfer, corrupt);
             done = true;
             return new Fetched(sha256, transfer);
         } finally {
@@ -141,12 +154,12 @@ public final class BlobFetcher implements AutoCloseable {
         }
     }
 
-    private void fetch(String sha256, Transfer transfer) throws IOException {
+    private void fetch(String sha256, Transfer transfer, Consumer<PeerId> corrupt) throws IOException {
         List<Connection> peers = allowed(host.connections());
         Set<PeerId> unreached = new HashSet<>();
-        List<String> failures = new ArrayList<>(work(sha256, transfer, peers));
+        List<String> failures = new ArrayList<>(work(sha256, transfer, peers, corrupt));
         for (List<Connection> more; !transfer.isWhole() && !(more = connectMore(peers, unreached)).isEmpty(); ) {
-            failures.addAll(work(sha256, transfer, more));
+            failures.addAll(work(sha256, transfer, more, corrupt));
             peers.addAll(more);
         }
         if (!transfer.isWhole()) {
@@ -192,7 +205,8 @@ public final class BlobFetcher implements AutoCloseable {
         return allowed(more);
     }
 
-    private List<String> work(String sha256, Transfer transfer, List<Connection> peers) throws IOException {
+    private List<String> work(String sha256, Transfer transfer, List<Connection> peers, Consumer<PeerId> corrupt)
+            throws IOException {
         List<String> failures = Collections.synchronizedList(new ArrayList<>());
         for (Connection peer : peers.subList(0, Math.min(peers.size(), MAX_PEERS))) {
             var fetch = new PeerFetch(peer, sha256, transfer, patience);
@@ -204,7 +218,7 @@ public final class BlobFetcher implements AutoCloseable {
                         failures.add(peer.peer() + ": " + problem);
                     }
                     if (fetch.lied()) {
-                        ban(peer.peer());
+                        corrupt.accept(peer.peer());
                     }
                 } finally {
                     transfer.end(fetch);

@@ -3,7 +3,9 @@ package network.mycelium.repository.provider.cache;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
+import java.util.List;
 import network.mycelium.files.Sha256;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 
 /// The bytes of a bundle, verified as they are read. If they differ from the index, the reader gets an exception
@@ -18,6 +20,20 @@ public final class VerifiedStream extends InputStream {
     public VerifiedStream(InputStream in, BundleRef bundle) {
         this.in = in;
         this.bundle = bundle;
+    }
+
+    /// A delta in the form in which sources fetch files and this stream verifies them.
+    public static BundleRef reference(BundleRef bundle, BundleDelta delta) {
+        return new BundleRef(
+                bundle.symbolicName() + ".delta",
+                bundle.version(),
+                delta.sha256(),
+                delta.size(),
+                delta.location(),
+                bundle.publisher(),
+                "",
+                "",
+                List.of());
     }
 
     @Override

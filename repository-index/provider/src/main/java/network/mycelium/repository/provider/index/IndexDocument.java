@@ -18,6 +18,8 @@ public record IndexDocument(String name, long sequence, List<IndexedResource> re
     public static final String COMPONENT_NAMESPACE = "mycelium.component";
     /// Attribute of a content: the SHA-256 and size of each chunk of it, as `digest:size`, divided by spaces.
     public static final String CHUNKS = "mycelium.chunks";
+    /// Capability that lists one delta from an earlier version.
+    static final String DELTA_NAMESPACE = "mycelium.delta";
     /// Content capability of OSGi Compendium 132.
     public static final String CONTENT_NAMESPACE = "osgi.content";
 

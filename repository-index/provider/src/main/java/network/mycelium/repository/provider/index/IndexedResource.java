@@ -1,5 +1,6 @@
 package network.mycelium.repository.provider.index;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import org.apache.felix.utils.resource.CapabilityImpl;
 import org.apache.felix.utils.resource.ResourceImpl;
@@ -50,6 +52,40 @@ public final class IndexedResource extends ResourceImpl {
                             .collect(Collectors.joining(" ")));
         }
         addCapability(new CapabilityImpl(this, IndexDocument.CONTENT_NAMESPACE, Map.of(), content));
+    }
+
+    /// Lists a delta that leads to this bundle from the one with the digest `base`.
+    public BundleDelta addDelta(String base, String sha256, long size) {
+        var capability = new CapabilityImpl(
+                this,
+                IndexDocument.DELTA_NAMESPACE,
+                Map.of(),
+                Map.of(IndexDocument.DELTA_NAMESPACE, sha256, "base", base, "size", size));
+        addCapability(capability);
+        return new BundleDelta(base, sha256, size, ref.location().resolve(deltaFile(sha256)));
+    }
+
+    /// The deltas that lead to this bundle. One that is malformed, or not smaller than the bundle, is left out.
+    public List<BundleDelta> deltas() {
+        List<BundleDelta> deltas = new ArrayList<>();
+        for (Capability capability : getCapabilities(IndexDocument.DELTA_NAMESPACE)) {
+            Map<String, Object> listed = capability.getAttributes();
+            if (ref.publisher().isPresent()
+                    && listed.get(IndexDocument.DELTA_NAMESPACE) instanceof String sha256
+                    && listed.get("base") instanceof String base
+                    && listed.get("size") instanceof Long size
+                    && (sha256 + " " + base).matches("[0-9a-f]{64} [0-9a-f]{64}")
+                    && size > 0
+                    && size < ref.size()) {
+                deltas.add(new BundleDelta(base, sha256, size, ref.location().resolve(deltaFile(sha256))));
+            }
+        }
+        return deltas;
+    }
+
+    /// The name of a delta's file, which lies beside its bundle.
+    public static String deltaFile(String sha256) {
+        return sha256 + ".delta";
     }
 
     private Version version() {

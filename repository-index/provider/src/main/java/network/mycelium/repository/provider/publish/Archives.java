@@ -23,6 +23,7 @@ import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -85,6 +86,7 @@ final class Archives {
             for (var bundle : bundles.entrySet()) {
                 check(zip, archive, bundle.getKey(), bundle.getValue());
             }
+            bundles.putAll(deltas(zip, archive, document));
             unpack(zip, folder, bundles);
             AtomicFiles.write(folder.resolve(IndexDocument.FILE), index);
             removeOthers(folder, bundles.keySet());
@@ -93,6 +95,22 @@ final class Archives {
             throw new RepositoryException(
                     Kind.INVALID, "The archive %s cannot be read: %s.".formatted(archive, e.getMessage()), e);
         }
+    }
+
+    /// The listed deltas that the archive has, checked, by their paths.
+    private static Map<String, BundleRef> deltas(ZipFile zip, Path archive, IndexDocument document)
+            throws RepositoryException {
+        Map<String, BundleRef> files = new TreeMap<>();
+        for (IndexedResource resource : document.resources()) {
+            for (BundleDelta delta : resource.deltas()) {
+                String name = DeltaPublisher.file(delta);
+                if (zip.getEntry(name) != null) {
+                    files.put(name, VerifiedStream.reference(resource.ref(), delta));
+                    checkDigest(zip, archive, name, files.get(name));
+                }
+            }
+        }
+        return files;
     }
 
     /// Ends in a slash, though the directory may not be there yet.
@@ -143,14 +161,18 @@ final class Archives {
         }
     }
 
-    private static void check(ZipFile zip, Path archive, String name, BundleRef ref)
-            throws RepositoryException, IOException {
+    private static void checkDigest(ZipFile zip, Path archive, String name, BundleRef ref) throws RepositoryException {
         try (InputStream in = open(zip, name, ref)) {
             in.transferTo(OutputStream.nullOutputStream());
         } catch (IOException e) {
             throw new RepositoryException(
                     Kind.INVALID, "The archive %s is refused: %s: %s.".formatted(archive, name, e.getMessage()), e);
         }
+    }
+
+    private static void check(ZipFile zip, Path archive, String name, BundleRef ref)
+            throws RepositoryException, IOException {
+        checkDigest(zip, archive, name, ref);
         try (InputStream in = open(zip, name, ref)) {
             BundleInspector.inspect(ref.id(), in);
         }

@@ -21,8 +21,10 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleRef.Chunk;
+import network.mycelium.repository.DeltaEncoder;
 import network.mycelium.repository.Publisher;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -44,6 +46,7 @@ import org.osgi.framework.Constants;
 import org.osgi.framework.Version;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Reference;
 
 /// Writes a repository directory: `index.xml` and `bundles/NAME-VERSION.jar`. Every bundle is written before the index
 /// that names it, and the index is replaced atomically with its signature. Two publishers of one directory wait for
@@ -51,6 +54,10 @@ import org.osgi.service.component.annotations.Component;
 @Component(service = {Publisher.class, RepositoryPublisher.class})
 public final class RepositoryPublisher implements Publisher {
     private final Path archives;
+
+    // Only while the component `delta` is loaded.
+    @Reference
+    volatile List<DeltaEncoder> encoders = List.of();
 
     @Activate
     public RepositoryPublisher(BundleContext context) {
@@ -151,7 +158,17 @@ public final class RepositoryPublisher implements Publisher {
                     in.transferTo(out);
                 }
             });
+            for (BundleDelta delta : before == null ? List.<BundleDelta>of() : before.deltas()) {
+                if (DeltaPublisher.isIntact(repository, delta)) {
+                    resource.addDelta(delta.base(), delta.sha256(), delta.size());
+                }
+            }
             published.put(resource.ref().id(), resource.ref());
+        }
+        for (DeltaEncoder encoder : encoders) {
+            for (String id : published.keySet()) {
+                new DeltaPublisher(repository, encoder).addDeltas(byId.get(id), byId.values());
+            }
         }
         var all = new ArrayList<>(byId.values());
         all.sort(Comparator.comparing((IndexedResource r) -> r.ref().symbolicName())
@@ -248,7 +265,7 @@ public final class RepositoryPublisher implements Publisher {
         return resource;
     }
 
-    private static String file(BundleRef ref) {
+    static String file(BundleRef ref) {
         return "bundles/" + ref.symbolicName() + "-" + ref.version() + ".jar";
     }
 
@@ -271,9 +288,25 @@ public final class RepositoryPublisher implements Publisher {
         List<Check> checks = new ArrayList<>();
         for (IndexedResource resource : readSigned(repository, publisher).resources()) {
             BundleRef ref = resource.ref();
-            checks.add(new Check(ref, problem(ref)));
+            String problem = problem(ref);
+            checks.add(new Check(ref, problem.isEmpty() ? deltaProblem(repository, resource) : problem));
         }
         return checks;
+    }
+
+    /// A missing delta is no problem: earlier releases leave deltas out of archives, and nodes then use the bundle.
+    private static String deltaProblem(Path repository, IndexedResource resource) {
+        for (BundleDelta delta : resource.deltas()) {
+            String file = DeltaPublisher.file(delta);
+            try {
+                if (Files.exists(repository.resolve(file)) && !DeltaPublisher.isIntact(repository, delta)) {
+                    return "its delta %s is damaged; publish the bundle again".formatted(file);
+                }
+            } catch (IOException e) {
+                return "its delta %s cannot be read: %s".formatted(file, e);
+            }
+        }
+        return "";
     }
 
     private static String problem(BundleRef ref) {
@@ -316,8 +349,14 @@ public final class RepositoryPublisher implements Publisher {
         if (Files.exists(repository.resolve(IndexDocument.FILE + DetachedSignature.SUFFIX))) {
             files.add(IndexDocument.FILE + DetachedSignature.SUFFIX);
         }
-        readSigned(repository, publisher).resources().forEach(r -> files.add(file(r.ref())));
-        Archives.write(repository, files, archive);
+        for (IndexedResource resource : readSigned(repository, publisher).resources()) {
+            files.add(file(resource.ref()));
+            resource.deltas().stream()
+                    .map(DeltaPublisher::file)
+                    .filter(file -> Files.exists(repository.resolve(file)))
+                    .forEach(files::add);
+        }
+        Archives.write(repository, files.stream().distinct().toList(), archive);
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryIndex.Provided;
 import network.mycelium.repository.provider.index.CompactIndex;
@@ -41,6 +42,13 @@ public final class IndexCatalog extends CapabilityLookup {
                 .filter(r -> r.ref().sha256().equals(bundle.sha256()))
                 .findFirst()
                 .flatMap(IndexedResource::component);
+    }
+
+    public List<BundleDelta> deltas(BundleRef bundle) {
+        return offering(IdentityNamespace.IDENTITY_NAMESPACE, bundle.symbolicName())
+                .filter(r -> r.ref().sha256().equals(bundle.sha256()))
+                .flatMap(r -> r.deltas().stream())
+                .toList();
     }
 
     /// What the newest versions of components provide, by component; see [CompactIndex#provided].

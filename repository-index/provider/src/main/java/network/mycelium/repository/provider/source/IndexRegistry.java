@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -284,6 +285,11 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
                 .map(Held::index)
                 .map(index -> new IndexCatalog(List.of(index)).search(""))
                 .orElse(List.of());
+    }
+
+    @Override
+    public List<BundleDelta> deltas(BundleRef bundle) {
+        return catalog().deltas(bundle);
     }
 
     @Override
