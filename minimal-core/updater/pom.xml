@@ -8,6 +8,10 @@
   <artifactId>updater</artifactId>
   <name>Mycelium :: minimal core :: updater</name>
   <description>Installs a distribution from the network into a spare slot, and tries it.</description>
+  <properties>
+    <!-- The simulation runs the real start script. -->
+    <incremental.inputs>../../mycelium ../distribution/src/main/dist/slots.sh</incremental.inputs>
+  </properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
@@ -19,5 +23,6 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.component.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -121,6 +121,7 @@ public class BundledComponentsIT {
         uses.put("bft", () -> contains(run("bft", "status"), "no validators"));
         uses.put("containers", () -> contains(run("container", "images"), "(none)"));
         uses.put("dashboard", () -> contains(get("/dashboard/"), "<title>Mycelium</title>"));
+        uses.put("delta", () -> contains(run("delta", "list"), "(none)"));
         uses.put("federation", () -> contains(run("federation", "status"), "controlled"));
         uses.put("greeter", () -> contains(run("greeter:greet", "Ada"), "Hello, Ada!"));
         uses.put("http", () -> contains(run("http", "status"), port("http")));
@@ -146,6 +147,7 @@ public class BundledComponentsIT {
         uses.put("ssh", this::useSsh);
         uses.put("telemetry", () -> contains(run("metrics", "query", "6 * 7"), "42"));
         uses.put("trust", () -> contains(run("trust", "list"), "founder"));
+        uses.put("updater", () -> contains(run("distribution", "slots"), "running"));
         uses.put("wasm", () -> contains(run("wasm", "status"), "0 busy"));
         uses.put("websocket", () -> contains(run("websocket", "status"), "inbound"));
         return uses;

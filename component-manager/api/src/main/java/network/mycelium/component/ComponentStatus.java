@@ -59,7 +59,8 @@ public record ComponentStatus(
         QUARANTINED,
         /// An operator has stopped one of its bundles. It stays so until that is started, or the node restarts.
         STOPPED,
-        /// Its bundles are being downloaded, as after the node was restored from a backup.
+        /// Its bundles are being downloaded, as after the node was restored from a backup, or a
+        /// [ComponentProgress] reports work.
         STARTING
     }
 }

@@ -72,6 +72,7 @@ public final class Assembler {
         }
         Files.copy(Path.of(args[2]), dist.resolve("mycelium"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.copy(Path.of(args[3]), dist.resolve("lib/jvm.options"));
+        Files.copy(Path.of(args[3]).resolveSibling("slots.sh"), dist.resolve("lib/slots.sh"));
         Path key = releaseKey();
         var publisher = new RepositoryPublisher(stage.resolve("archives"));
         if (!Files.exists(key)) {

@@ -13,6 +13,7 @@ import network.mycelium.launcher.home.HomeReset;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.home.RestoreCommand;
 import network.mycelium.launcher.log.NodeLog;
+import network.mycelium.launcher.update.ProcessRestart;
 import network.mycelium.launcher.verify.CoreChoice;
 import network.mycelium.launcher.verify.CoreManifest;
 import network.mycelium.launcher.verify.TrustedCore;
@@ -49,13 +50,29 @@ public final class NodeLauncher {
     }
 
     private static int runNode(Options options) throws LaunchException, IOException {
+        while (true) {
+            try {
+                int exit = runInHome(options);
+                if (!Boolean.getBoolean(ProcessRestart.REQUEST) || CoreFramework.isShuttingDown()) {
+                    return exit;
+                }
+            } catch (LaunchException e) {
+                if (e.exitCode() != ExitCode.CORE_TAMPERED || !new ProcessRestart(options).forgetSlot(e.getMessage())) {
+                    throw e;
+                }
+            }
+            new ProcessRestart(options).run();
+        }
+    }
+
+    private static int runInHome(Options options) throws LaunchException, IOException {
         try (var home = NodeHome.open(options.home())) {
             HomeFormat.checkHome(home.dir());
             var choice = new CoreChoice(home.dir(), options.dist());
             int exit;
             do {
                 exit = runCore(options, home, choice);
-            } while (choice.goesOn() && !CoreFramework.isShuttingDown());
+            } while (choice.goesOn() && !CoreFramework.isShuttingDown() && !Boolean.getBoolean(ProcessRestart.REQUEST));
             return exit;
         }
     }

@@ -18,6 +18,7 @@ import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.ComponentListener;
 import network.mycelium.component.ComponentManager;
+import network.mycelium.component.ComponentProgress;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Lease;
@@ -83,6 +84,9 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     private ServiceRegistration<?> registration;
     private ServiceRegistration<?> failuresRegistration;
 
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<ComponentProgress> progress = List.of();
+
     @Activate
     public ComponentManagerProvider(
             BundleContext context,
@@ -126,7 +130,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         var preparation = new Preparation(fetcher, installed);
         this.leases = new Leases(changes, preparation, supervisor::wake);
         this.plans = new Plans(changes, preparation);
-        this.statuses = new ComponentStatuses(changes, care);
+        this.statuses = new ComponentStatuses(changes, care, () -> progress);
     }
 
     private Supplier<Duration> millis(ToLongFunction<ManagerConfig> setting) {

@@ -3,6 +3,8 @@ package network.mycelium.component.provider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
+import network.mycelium.component.ComponentProgress;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.ComponentStatus.State;
 import network.mycelium.component.provider.framework.Verdict;
@@ -11,7 +13,7 @@ import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.component.provider.state.NodeSet.Rejected;
 
 /// Combines the journal, the leases and the readiness of each component into its status. Thread-safe.
-record ComponentStatuses(Changes changes, ComponentRecovery recovery) {
+record ComponentStatuses(Changes changes, ComponentRecovery recovery, Supplier<List<ComponentProgress>> progress) {
     List<ComponentStatus> components() {
         NodeSet current = changes.set();
         return current.components().values().stream()
@@ -29,10 +31,19 @@ record ComponentStatuses(Changes changes, ComponentRecovery recovery) {
                         .map(Rejected::problem)
                         .orElse("")
                 : verdict.problem();
+        State state = c.quarantined() ? State.QUARANTINED : verdict.state();
+        for (ComponentProgress work : progress.get()) {
+            var pending =
+                    state == State.ACTIVE ? work.pending(c.name(), c.version()).orElse(null) : null;
+            if (pending != null) {
+                state = pending.failed() ? State.FAILED : State.STARTING;
+                problem = pending.detail();
+            }
+        }
         return new ComponentStatus(
                 c.name(),
                 c.version(),
-                c.quarantined() ? State.QUARANTINED : verdict.state(),
+                state,
                 problem,
                 holders,
                 current.components().values().stream()

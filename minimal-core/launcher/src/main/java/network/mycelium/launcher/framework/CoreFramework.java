@@ -21,6 +21,7 @@ import network.mycelium.launcher.home.HomeFormat;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.log.LogComponents;
 import network.mycelium.launcher.log.NodeLog;
+import network.mycelium.launcher.update.ProcessRestart;
 import network.mycelium.launcher.verify.CoreChoice;
 import network.mycelium.launcher.verify.CoreManifest;
 import org.osgi.framework.BundleContext;
@@ -330,7 +331,8 @@ public final class CoreFramework {
                     if (stopped(framework)) {
                         return;
                     }
-                    boolean goesOn = !shuttingDown && (choice.goesOn() || failure != null);
+                    boolean goesOn = !shuttingDown
+                            && (choice.goesOn() || failure != null || Boolean.getBoolean(ProcessRestart.REQUEST));
                     LOG.log(
                             Level.ERROR,
                             "the framework did not stop within {0} seconds, and waits for the bundles {1}; {2}."

@@ -41,6 +41,8 @@ public final class RolloutProgress {
     }
 
     private static final int NAMED = 3;
+    /// How long a node may be unreachable while it starts another distribution, before the rollout counts as stopped.
+    private static final long RESTART_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
     private final boolean moving;
     private Directive directive;
@@ -55,6 +57,8 @@ public final class RolloutProgress {
     private final Set<String> passed = new HashSet<>();
     /// Nodes that were there when it was their turn.
     private final Set<String> due = new HashSet<>();
+    /// Since when such a node is unreachable.
+    private final Map<String, Long> silentSince = new HashMap<>();
     /// Nodes that were there and should not run the component: they are not waited for when they are away, either.
     private final Set<String> released = new HashSet<>();
     /// The node whose death is taken for an accident now, or empty.
@@ -170,8 +174,9 @@ public final class RolloutProgress {
         if (one == null) {
             return passed.contains(peer)
                     ? Standing.WELL
-                    : due.contains(peer) ? Standing.VANISHED : canary ? Standing.UNSEEN : Standing.EXCUSED;
+                    : due.contains(peer) ? silent(peer, view) : canary ? Standing.UNSEEN : Standing.EXCUSED;
         }
+        silentSince.remove(peer);
         if (rejects(one)) {
             forget(peer);
             due.add(peer);
@@ -195,6 +200,12 @@ public final class RolloutProgress {
         return passed.contains(peer) ? Standing.WELL : Standing.WAITED_FOR;
     }
 
+    private Standing silent(String peer, NetworkView view) {
+        boolean restarts = directive.component().equals(Rollouts.DISTRIBUTION)
+                && view.nowMillis() - silentSince.computeIfAbsent(peer, _ -> view.nowMillis()) < RESTART_MILLIS;
+        return restarts ? Standing.WAITED_FOR : Standing.VANISHED;
+    }
+
     /// Peer ids of those who may still have to change, wave by wave.
     List<List<String>> waves() {
         return Waves.of(rollout, order).stream()
@@ -205,7 +216,13 @@ public final class RolloutProgress {
                 .toList();
     }
 
-    boolean runsNew(LiveMember one) {
+    /// Whether this node does.
+    boolean runsNew(NetworkView view) {
+        LiveMember self = view.living().get(view.self());
+        return self != null && runsNew(self);
+    }
+
+    private boolean runsNew(LiveMember one) {
         return one.runs(directive.component(), versions);
     }
 

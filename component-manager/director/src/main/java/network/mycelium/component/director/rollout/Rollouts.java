@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director.Running;
-import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
 
@@ -29,6 +28,9 @@ import network.mycelium.component.director.member.NodeState;
 public final class Rollouts {
     private static final Logger LOG = System.getLogger(Rollouts.class.getName());
     private static final String UNSETTLED = "this node has not reached a member since it started";
+
+    /// The component for which a node downloads for minutes, and then starts another process.
+    static final String DISTRIBUTION = "distribution";
 
     /// Where a node keeps what it must remember; on the disk when it returns.
     public interface Keeper {
@@ -146,12 +148,19 @@ public final class Rollouts {
         if (!state.halted().isEmpty()) {
             return new Decision(back, "halted: " + state.halted());
         }
+        if (directive.component().equals(DISTRIBUTION) && (state.starts() > 0 || progress.runsNew(view))) {
+            // A node that has begun does not restart because another is unreachable, nor wait for its turn again.
+            if (state.starts() == 1 && !progress.runsNew(view)) {
+                // Asking keeps its turn at the gates until it restarts.
+                objection(directive);
+            }
+            return stay(directive, back, state, progress, view);
+        }
         if (progress.failed() + progress.vanished() > rollout.failures()) {
             endTrial(state);
             return new Decision(back, "stopped: " + progress.failures(view));
         }
-        LiveMember self = view.living().get(view.self());
-        return self != null && progress.runsNew(self)
+        return progress.runsNew(view)
                 ? stay(directive, back, state, progress, view)
                 : go(directive, back, state, progress, view);
     }
@@ -209,7 +218,7 @@ public final class Rollouts {
             return new Decision(back, progress.waitsFor(view, view.self()));
         }
         // Asked until the version runs, for who is not asked loses its turn; on trial, no answer stops it any more.
-        Optional<String> objection = gate.apply(directive.component());
+        Optional<String> objection = objection(directive);
         if (state.starts() == 0) {
             if (objection.isPresent()) {
                 return new Decision(back, "not now: " + objection.get());
@@ -224,6 +233,11 @@ public final class Rollouts {
             }
         }
         return new Decision(directive, "");
+    }
+
+    /// For the gates, a new distribution is a restart like that for a new core.
+    private Optional<String> objection(Directive directive) {
+        return gate.apply(directive.component().equals(DISTRIBUTION) ? "core" : directive.component());
     }
 
     private void endTrial(RolloutState state) {
