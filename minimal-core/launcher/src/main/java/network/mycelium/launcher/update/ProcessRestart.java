@@ -47,11 +47,17 @@ public final class ProcessRestart {
     /// @return false if this node does not run from such a slot
     public boolean forgetSlot(String why) throws IOException {
         boolean onTrial = Files.exists(slots.resolve("trial.1")) || Files.exists(slots.resolve("trial.2"));
-        if (onTrial || installed.equals(options.dist()) || !AtomicFiles.delete(slots.resolve("current"))) {
+        if (onTrial || !isSlot() || !AtomicFiles.delete(slots.resolve("current"))) {
             return false;
         }
+        // Without a version, the updater does not offer the slot again, and downloads a new copy.
+        Files.deleteIfExists(options.dist().resolve("core/00-core/version"));
         NodeLog.launcher().log(Level.ERROR, "the installed distribution starts instead of this one: {0}", why);
         return true;
+    }
+
+    private boolean isSlot() throws IOException {
+        return Files.isDirectory(slots) && options.dist().startsWith(slots.toRealPath());
     }
 
     /// The home must be closed. Returns only if the process cannot be replaced; a planned trial has then failed.
