@@ -1,9 +1,14 @@
 #!/bin/sh
-# Makes the library that guests are started with, in the folder given. Without a C compiler it is left out.
+# Compiles the library that QEMU is started with into the given directory, for each architecture that has a compiler.
+# Without its library, the component ram compares pages instead.
 set -eu
-if ! command -v cc >/dev/null; then
-    echo "No C compiler (cc): the component ram is built without its library, and compares pages instead."
-    exit 0
-fi
 mkdir -p "$1"
-cc -shared -fPIC -O2 -s -Wall -Wextra -Werror -o "$1/watch-pages-$(uname -m).so" "$(dirname "$0")/watch-pages.c" -ldl
+for arch in x86_64 aarch64 riscv64; do
+    compiler=$arch-linux-gnu-gcc
+    [ "$arch" != "$(uname -m)" ] || compiler=cc
+    if command -v "$compiler" >/dev/null; then
+        "$compiler" -shared -fPIC -O2 -s -Wall -Wextra -Werror -o "$1/watch-pages-$arch.so" "$(dirname "$0")/watch-pages.c" -ldl
+    elif [ "$compiler" = cc ]; then
+        echo "No C compiler (cc): the component ram is built without its library, and compares pages instead."
+    fi
+done

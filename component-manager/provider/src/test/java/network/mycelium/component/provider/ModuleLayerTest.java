@@ -175,6 +175,8 @@ class ModuleLayerTest {
                 .header("Bundle-NativeCode", "a/Type.class;osname=Plan9;processor=x86-64"));
         assertThatThrownBy(() -> node.load("a"))
                 .hasMessageContaining("a 1.0.0 requires osgi.native")
+                .hasMessageContaining(
+                        "no native code for %s on %s", System.getProperty("os.name"), System.getProperty("os.arch"))
                 .hasMessageMatching("(?is).*plan9.*");
     }
 

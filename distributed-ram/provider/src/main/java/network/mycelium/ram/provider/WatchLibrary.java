@@ -17,6 +17,11 @@ final class WatchLibrary {
         String name = "watch-pages-%s.so".formatted(machine);
         try (InputStream in = DirtyPages.class.getResourceAsStream(name)) {
             if (in == null) {
+                System.getLogger(WatchLibrary.class.getName())
+                        .log(
+                                System.Logger.Level.INFO,
+                                "this build of ram has no library for {0}, so dirty pages are found by comparison",
+                                machine);
                 return Optional.empty();
             }
             Path file = folder.resolve(name);

@@ -2,6 +2,7 @@ package network.mycelium.containers.run;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Runs a container once, without a network and with an empty standard input. The container ends with the node's
@@ -17,6 +18,13 @@ public interface ContainerRunner {
     /// @throws IllegalArgumentException if the reference is invalid
     /// @throws IOException if the image is unavailable, or this node's policy refuses it
     String resolve(String image) throws IOException, InterruptedException;
+
+    /// The architectures of the nodes that can run an image, such as `amd64` and `arm64`.
+    ///
+    /// @param image a reference with its digest
+    /// @throws IllegalArgumentException if the reference is invalid
+    /// @throws IOException if the image is unavailable
+    Set<String> architectures(String image) throws IOException, InterruptedException;
 
     /// Runs a container until its first process exits or it exceeds a limit. The calling thread writes the output to
     /// the two streams as it appears, and closes neither.

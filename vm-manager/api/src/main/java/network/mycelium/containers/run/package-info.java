@@ -1,6 +1,6 @@
 /// Containers that run once on this node, outside any deployment.
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 package network.mycelium.containers.run;
 
 import org.osgi.annotation.bundle.Export;

@@ -65,7 +65,7 @@ public final class ImageCopies {
     }
 
     /// Indexes also list attestations.
-    private static boolean runs(Document.Manifest manifest) {
+    static boolean runs(Document.Manifest manifest) {
         return manifest.layers().stream().allMatch(layer -> MediaTypes.isLayer(layer.mediaType()));
     }
 

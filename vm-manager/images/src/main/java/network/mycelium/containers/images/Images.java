@@ -3,19 +3,13 @@ package network.mycelium.containers.images;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Stream;
-import network.mycelium.containers.images.document.ConfigDocument;
-import network.mycelium.containers.images.document.Document;
-import network.mycelium.containers.images.document.MediaTypes;
-import network.mycelium.containers.images.document.PlatformChoice;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.fetch.Members;
 import network.mycelium.containers.images.fetch.Origin;
@@ -44,7 +38,6 @@ import network.mycelium.containers.images.unpack.LowerLayers;
 /// for all containers. Use one instance per directory. Thread-safe; calls block and can be interrupted.
 public final class Images implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Images.class.getName());
-    private static final int MAX_DEPTH = 3;
 
     private final ImageStore store;
     private final Registries registries;
@@ -55,6 +48,8 @@ public final class Images implements AutoCloseable {
     private final Signatures memberSignatures;
 
     private final TagResolver tags;
+    private final ImagePlatforms platforms;
+    private final ImageReader reader;
     private volatile ImagePolicy policy;
     private final Workers workers = new Workers();
 
@@ -84,6 +79,8 @@ public final class Images implements AutoCloseable {
         this.signatures = new Signatures(store, fetcher);
         this.memberSignatures = new Signatures(store, members);
         this.tags = new TagResolver(store, List.of(others), fetcher, registries);
+        this.platforms = new ImagePlatforms(store, fetcher);
+        this.reader = new ImageReader(store, fetcher, platforms);
         this.policy = settings.policy();
     }
 
@@ -116,10 +113,35 @@ public final class Images implements AutoCloseable {
     ///
     /// @throws ImageFault if nobody has it, it is damaged, has nothing for the platform, or may not run here
     public Image find(Reference reference, Platform platform) throws ImageFault {
+        return find(reference, Optional.of(platform));
+    }
+
+    /// Finds an image for this node's platform, or else for that of any other node.
+    public Image find(Reference reference) throws ImageFault {
+        return find(reference, Optional.empty());
+    }
+
+    /// The architectures of the nodes that can run an image.
+    ///
+    /// @param pinned a reference with a digest
+    /// @throws ImageFault as [#find]
+    public List<String> architectures(Reference pinned) throws ImageFault {
+        try (Pin _ = store.pin(pinned.digest().stream().toList())) {
+            Optional<Descriptor> here = store.described(pinned);
+            return platforms.of(pinned, here.isPresent() ? here.get() : fetcher.find(pinned)).stream()
+                    .map(Platform::architecture)
+                    .sorted()
+                    .toList();
+        } catch (IOException e) {
+            throw fault("The image %s cannot be read".formatted(pinned.familiar()), e);
+        }
+    }
+
+    private Image find(Reference reference, Optional<Platform> platform) throws ImageFault {
         try {
             Optional<Descriptor> here = store.described(reference);
             if (here.isPresent()) {
-                return allowed(image(reference, here.get(), platform));
+                return allowed(reader.read(reference, here.get(), platform));
             }
             return fetched(reference, platform).image();
         } catch (IOException e) {
@@ -132,6 +154,15 @@ public final class Images implements AutoCloseable {
     ///
     /// @throws ImageFault as [#find]
     public Resolved renew(Reference reference, Platform platform) throws ImageFault {
+        return renew(reference, Optional.of(platform));
+    }
+
+    /// Renews an image for this node's platform, or else for that of any other node.
+    public Resolved renew(Reference reference) throws ImageFault {
+        return renew(reference, Optional.empty());
+    }
+
+    private Resolved renew(Reference reference, Optional<Platform> platform) throws ImageFault {
         try {
             return reference.digest().isPresent() || isImported(reference)
                     ? new Resolved(find(reference, platform), Optional.empty(), false)
@@ -145,12 +176,12 @@ public final class Images implements AutoCloseable {
         return store.find(tag).filter(Named::kept).isPresent();
     }
 
-    private Resolved fetched(Reference reference, Platform platform) throws IOException {
+    private Resolved fetched(Reference reference, Optional<Platform> platform) throws IOException {
         Resolution found = reference.digest().isPresent()
                 ? new Resolution(fetcher.find(reference), Optional.empty())
                 : tags.resolve(reference);
         try (Pin _ = store.pin(List.of(found.image().digest()))) {
-            Image image = image(reference, found.image(), platform);
+            Image image = reader.read(reference, found.image(), platform);
             store.name(reference, found.image(), false);
             return new Resolved(allowed(image), found.warning(), found.isSuspect());
         }
@@ -175,49 +206,6 @@ public final class Images implements AutoCloseable {
         boolean imported = !name.tag().isEmpty() && isImported(name.tagged(name.tag()));
         (imported ? memberSignatures : signatures).check(name, image.documents(), policy);
         return image;
-    }
-
-    private Image image(Reference reference, Descriptor root, Platform platform) throws IOException {
-        Set<Digest> seen = new HashSet<>();
-        Descriptor at = root;
-        while (true) {
-            if (!seen.add(at.digest()) || seen.size() > MAX_DEPTH) {
-                throw new ImageFault(
-                        "The index of %s leads to itself, or through too many others.".formatted(reference.familiar()));
-            }
-            fetcher.fetch(reference, at);
-            switch (store.document(at)) {
-                case Document.Index index -> at = PlatformChoice.of(index, platform);
-                case Document.Manifest manifest -> {
-                    return image(reference.pinned(root.digest()), at, manifest, platform);
-                }
-            }
-        }
-    }
-
-    private Image image(Reference reference, Descriptor at, Document.Manifest manifest, Platform platform)
-            throws IOException {
-        fetcher.fetch(reference, manifest.config());
-        for (Descriptor layer : manifest.layers()) {
-            if (!MediaTypes.isLayer(layer.mediaType())) {
-                throw new ImageFault("%s is not a runnable image: it has a part of type %s."
-                        .formatted(reference.familiar(), layer.mediaType()));
-            }
-        }
-        ConfigDocument config = store.config(manifest.config());
-        if (!platform.runs(config.platform())) {
-            throw new ImageFault(
-                    "The image %s is for %s, not for %s.".formatted(reference.familiar(), config.platform(), platform));
-        }
-        if (config.layers().size() != manifest.layers().size()) {
-            throw new ImageFault("The image %s has %d layers, but its configuration lists %d."
-                    .formatted(
-                            reference.familiar(),
-                            manifest.layers().size(),
-                            config.layers().size()));
-        }
-        return new Image(
-                reference, at.digest(), config.platform(), config.config(), manifest.layers(), config.layers());
     }
 
     /// Unpacks an image's layers into directories, and downloads missing ones. Images share their common
@@ -308,10 +296,14 @@ public final class Images implements AutoCloseable {
     /// Imports an OCI layout, as a directory or archive, or the output of `docker save`.
     ///
     /// @param name by which it is known from now on
-    /// @throws ImageFault if there is none, it is damaged, or has nothing for this machine
+    /// @throws ImageFault if there is none, it is damaged, or has nothing for any node
     public Image importFrom(Path layoutOrTar, Reference name) throws ImageFault {
         try {
-            return new Imports(store).add(layoutOrTar, name, found -> image(name, found, Platform.here()));
+            return new Imports(store)
+                    .add(
+                            layoutOrTar,
+                            name,
+                            found -> reader.read(name, found, Optional.of(platforms.readableImport(name, found))));
         } catch (IOException e) {
             throw fault("%s cannot be imported".formatted(layoutOrTar), e);
         }

@@ -2,6 +2,7 @@ package network.mycelium.capsules.runner;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Set;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// Runs one kind of program in isolation. A bundle registers it as a service with the property [#KIND]. The caller
@@ -24,6 +25,15 @@ public interface JobRunner {
     /// @throws ProgramException if no node could run the program
     /// @throws IOException if this node could not check it
     Program check(Program program) throws ProgramException, IOException, InterruptedException;
+
+    /// The architectures of the nodes that can run a container image, such as `arm64`; empty if any node can.
+    ///
+    /// @param program as [#check] returned it
+    /// @throws ProgramException if no node could run the program
+    /// @throws IOException if this node could not read it
+    default Set<String> architectures(Program program) throws ProgramException, IOException, InterruptedException {
+        return Set.of();
+    }
 
     /// Runs a program until it ends or reaches a limit. The program has no network and an empty standard input. The
     /// runner writes the program's output to the two streams as it appears, and closes neither.

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Ordinals;
@@ -61,7 +62,7 @@ public final class NetworkReports implements CommandGroup {
                 .topic("Members")
                 .access(Access.READ_ONLY)
                 .answers("[node, peer, alive:flag, roles:texts, maintenance:time?, components:texts, "
-                        + "status:texts, not understood:texts, build]")
+                        + "status:texts, not understood:texts, build, arch]")
                 .runs(a -> nodes());
         Command directives = Command.named("directives", "List the directives in effect")
                 .access(Access.READ_ONLY)
@@ -157,7 +158,16 @@ public final class NetworkReports implements CommandGroup {
 
     private Object nodes() {
         Table table = Table.of(
-                "node", "peer", "alive", "build", "roles", "maintenance", "components", "status", "not understood");
+                "node",
+                "peer",
+                "alive",
+                "build",
+                "arch",
+                "roles",
+                "maintenance",
+                "components",
+                "status",
+                "not understood");
         Director all = NetworkIdentity.needed(director);
         List<Director.Ignored> ignored = all.ignored();
         for (Director.NodeReport node : all.nodes()) {
@@ -166,11 +176,13 @@ public final class NetworkReports implements CommandGroup {
                     node.peer(),
                     node.alive(),
                     node.status().getOrDefault(BUILD, "unknown"),
+                    Architectures.of(node),
                     node.roles().stream().sorted().toList(),
                     node.maintenance(),
                     components(node),
                     node.status().entrySet().stream()
-                            .filter(line -> !List.of(BUILD, HostPlatform.KEY).contains(line.getKey()))
+                            .filter(line -> !List.of(BUILD, HostPlatform.KEY, Architectures.LABEL)
+                                    .contains(line.getKey()))
                             .map(line -> line.getKey() + ": " + line.getValue())
                             .sorted()
                             .toList(),
@@ -248,11 +260,10 @@ public final class NetworkReports implements CommandGroup {
         if (member == null) {
             return Optional.empty();
         }
-        // What resources it has, an unreachable node does not report.
+        // What resources and architecture it has, an unreachable node does not report.
         Set<String> roles = new HashSet<>(node.roles());
         roles.addAll(member.roles());
-        if (!directive
-                .selector()
+        if (!Architectures.requiring(directive.selector(), List.of())
                 .selects(roles, member.labels(), directive.selector().least())) {
             return Optional.empty();
         }

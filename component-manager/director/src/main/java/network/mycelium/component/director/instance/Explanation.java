@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Directive.Selector;
@@ -125,7 +126,15 @@ public final class Explanation {
             return "does not provide the grant %s to its signer"
                     .formatted(GrantSelector.grant(directive).orElseThrow());
         }
-        String unselected = unselected(one, GrantSelector.rest(directive.selector()));
+        if (!one.hasArchitecture(directive)) {
+            return "needs the architecture %s, and %s"
+                    .formatted(
+                            String.join(" or ", Architectures.required(directive.selector())),
+                            one.architecture().isEmpty()
+                                    ? "runs an older version that reports none"
+                                    : "has " + one.architecture());
+        }
+        String unselected = unselected(one, LiveMember.plain(directive.selector()));
         if (!unselected.isEmpty()) {
             return unselected;
         }

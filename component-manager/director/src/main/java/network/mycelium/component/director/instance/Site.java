@@ -86,7 +86,7 @@ final class Site {
     /// The place that this node is in, among which an instance is spread.
     String place(Directive directive) {
         String label = directive.spread().label();
-        return label.isEmpty() ? member.peer() : member.member().labels().getOrDefault(label, "");
+        return label.isEmpty() ? member.peer() : member.label(label).orElse("");
     }
 
     /// How much an instance had better run here, from 0 to 100.
@@ -98,7 +98,8 @@ final class Site {
                     ? one.members().equals(member.peer())
                     : one.members()
                             .substring(equals + 1)
-                            .equals(member.member().labels().get(one.members().substring(0, equals)));
+                            .equals(member.label(one.members().substring(0, equals))
+                                    .orElse(null));
             most = fits ? Math.max(most, one.weight()) : most;
         }
         return most;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 
 /// The CPU level and kernel of this host, such as `x86-64-v3 Linux 6.12.0`. Every node reports it, because the CPU
 /// model of a VM is chosen before other nodes have loaded `containers`.
@@ -24,10 +25,11 @@ public final class HostPlatform {
 
     private final String text = cpu() + " " + System.getProperty("os.name") + " " + System.getProperty("os.version");
 
-    /// The status of a report, with this platform.
+    /// The status of a report, with this platform and its architecture.
     public Map<String, String> addTo(Map<String, String> status) {
         Map<String, String> all = new TreeMap<>(status);
         all.put(KEY, text);
+        all.put(Architectures.LABEL, Architectures.here());
         return all;
     }
 

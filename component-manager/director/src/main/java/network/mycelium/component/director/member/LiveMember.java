@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
+import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Ignored;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.statement.Versions;
@@ -32,7 +34,32 @@ public record LiveMember(
     public boolean isSelected(Directive directive) {
         return takesPart(member)
                 && GrantSelector.selects(directive, state.offer())
-                && GrantSelector.rest(directive.selector()).selects(roles, member.labels(), state.resources());
+                && hasArchitecture(directive)
+                && plain(directive.selector()).selects(roles, member.labels(), state.resources());
+    }
+
+    /// A selector without the labels that members report themselves.
+    public static Selector plain(Selector selector) {
+        return Architectures.requiring(GrantSelector.rest(selector), List.of());
+    }
+
+    /// Empty if it runs an earlier release, or has not reported yet.
+    public String architecture() {
+        return state.status().getOrDefault(Architectures.LABEL, "");
+    }
+
+    /// Whether it has an architecture that the directive accepts. A member keeps its instances from a restart until
+    /// its first report, and offers no room for others meanwhile.
+    public boolean hasArchitecture(Directive directive) {
+        List<String> required = Architectures.required(directive.selector());
+        return required.isEmpty()
+                || (!architecture().isEmpty() && required.contains(architecture()))
+                || (!directive.instance().isEmpty() && state.resources().equals(Directive.Resources.NONE));
+    }
+
+    /// The value of a label; empty if it has none.
+    public Optional<String> label(String key) {
+        return Optional.ofNullable((key.equals(Architectures.LABEL) ? state.status() : member.labels()).get(key));
     }
 
     /// Whether it runs one of these versions of a component.

@@ -73,8 +73,16 @@ public final class ObservedState {
                         present.peer(),
                         (peer, before) -> before != null && Arrays.equals(before.report, present.report())
                                 ? before
-                                : new Read(present.report(), NodeState.parse(present.report())))
+                                : new Read(present.report(), parse(present)))
                 .state;
+    }
+
+    /// This node knows its own architecture before its first report.
+    private NodeState parse(Presence.Present present) {
+        NodeState state = NodeState.parse(present.report());
+        return present.peer().equals(self) && present.report().length == 0
+                ? state.with(new HostPlatform().addTo(state.status()))
+                : state;
     }
 
     private boolean isMaintained(Member member, NodeState state) {

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Running;
@@ -56,11 +57,19 @@ public final class Preflight {
         if (living.stream().anyMatch(one -> one.isSelected(directive))) {
             return;
         }
-        Selector selector = GrantSelector.rest(directive.selector());
+        Selector selector = LiveMember.plain(directive.selector());
         String what = "It selects no member that is reachable";
         if (none(living, one -> GrantSelector.selects(directive, one.state().offer()))) {
             all.add("%s: none provides the grant %2$s now. See `market why %2$s`."
                     .formatted(what, GrantSelector.grant(directive).orElseThrow()));
+        } else if (none(living, one -> one.hasArchitecture(directive))) {
+            all.add("%s: none has the architecture %s; there are: %s."
+                    .formatted(
+                            what,
+                            String.join(" or ", Architectures.required(directive.selector())),
+                            some(living.stream()
+                                    .map(one ->
+                                            one.architecture().isEmpty() ? "older versions" : one.architecture()))));
         } else if (!selector.roles().isEmpty() && none(living, one -> has(one, selector))) {
             all.add("%s: none has the role %s; there are: %s."
                     .formatted(

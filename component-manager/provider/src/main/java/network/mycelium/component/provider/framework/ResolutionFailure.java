@@ -21,11 +21,12 @@ public final class ResolutionFailure {
                         .filter(r -> Wires.isWired(r) && !Wires.isOptional(r) && !Wires.isDynamic(r))
                         .filter(r -> !Wires.isHost(r)
                                 && installed.wiring().findProviders(r).isEmpty())
-                        .map(r -> "%s requires %s %s, which this node does not offer"
+                        .map(r -> "%s requires %s %s, which this node does not offer%s"
                                 .formatted(
                                         name(bundle),
                                         r.getNamespace(),
-                                        r.getDirectives().getOrDefault(Namespace.REQUIREMENT_FILTER_DIRECTIVE, ""))))
+                                        r.getDirectives().getOrDefault(Namespace.REQUIREMENT_FILTER_DIRECTIVE, ""),
+                                        platform(r.getNamespace()))))
                 .collect(Collectors.joining("; "));
         if (!missing.isEmpty()) {
             return missing;
@@ -40,6 +41,13 @@ public final class ResolutionFailure {
         }
         return "the framework does not resolve "
                 + unresolved.stream().map(ResolutionFailure::name).collect(Collectors.joining(", "));
+    }
+
+    private static String platform(String namespace) {
+        return namespace.equals("osgi.native")
+                ? ": the bundle has no native code for %s on %s"
+                        .formatted(System.getProperty("os.name"), System.getProperty("os.arch"))
+                : "";
     }
 
     private static String name(Bundle bundle) {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Requests;
@@ -61,6 +62,11 @@ final class GrantAdmission {
         if (deployment.placement().labels().containsKey(Grants.LABEL)) {
             throw new IllegalArgumentException(
                     "The label %s is reserved. Use --grant, or the field placement.grant.".formatted(Grants.LABEL));
+        }
+        if (deployment.placement().labels().containsKey(Architectures.LABEL)) {
+            throw new IllegalArgumentException(
+                    "The label %s is reserved. Use --arch, or the field placement.architectures."
+                            .formatted(Architectures.LABEL));
         }
         if (!usesGrant(deployment)) {
             return;

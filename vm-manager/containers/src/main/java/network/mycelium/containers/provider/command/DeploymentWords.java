@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.component.Architectures;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update.Strategy;
@@ -75,6 +76,7 @@ final class DeploymentWords {
                         "Priority class; a lower class is preempted when capacity is short")
                 .option("--roles ROLE,...", "Run only on nodes with one of these roles")
                 .option("--labels KEY=VALUE,...", KEY_VALUES, "Run only on nodes with all of these labels")
+                .option("--arch ARCH,...", "Run only on these architectures: amd64, arm64 or riscv64")
                 .option("--grant ID", "Run in the grant of this node's market request; none leaves the grant")
                 .option("--spread LABEL", "Spread replicas over the values of this node label, such as zone")
                 .option(
@@ -195,6 +197,9 @@ final class DeploymentWords {
         if (a.has("--labels")) {
             placement.put("labels", a.pairs("--labels"));
         }
+        if (a.has("--arch")) {
+            placement.put("architectures", architectures(a));
+        }
         if (a.has("--grant")) {
             if (a.text("--grant").isEmpty()) {
                 throw new UsageException("Missing ID in --grant. `market requests` lists this node's requests.");
@@ -249,5 +254,10 @@ final class DeploymentWords {
             }
         }
         return volume;
+    }
+
+    /// The value of `--arch`, which may also have the names that `uname` prints.
+    static List<String> architectures(Arguments a) {
+        return a.list("--arch", "").stream().map(Architectures::normalize).toList();
     }
 }

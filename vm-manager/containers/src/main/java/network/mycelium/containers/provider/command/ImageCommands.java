@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.images.Image;
-import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.ImageKeys;
 import network.mycelium.node.command.Access;
@@ -91,13 +90,13 @@ public final class ImageCommands implements CommandGroup {
     }
 
     private String sign(Arguments a) throws Exception {
-        Image image = engine.images().find(reference(a, "IMAGE"), Platform.here());
+        Image image = engine.images().find(reference(a, "IMAGE"));
         engine.images().sign(image, ImageKeys.read(a.file("--key"), a.text("--as")));
         return "Signed %s. The signature is distributed with the image.".formatted(a.text("IMAGE"));
     }
 
     private String push(Arguments a) throws Exception {
-        engine.images().push(engine.images().find(reference(a, "IMAGE"), Platform.here()), reference(a, "TARGET"));
+        engine.images().push(engine.images().find(reference(a, "IMAGE")), reference(a, "TARGET"));
         return "Pushed %s to %s.".formatted(a.text("IMAGE"), a.text("TARGET"));
     }
 

@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.component.Architectures;
 import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.machines.disk.Disk;
@@ -116,8 +118,12 @@ final class VmOptions {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("There is no disk file %s.".formatted(file));
         }
+        List<String> architectures = a.has("--arch") ? DeploymentWords.architectures(a) : List.of(Architectures.here());
+        if (architectures.size() != 1 || !Architectures.SUPPORTED.containsAll(architectures)) {
+            throw new UsageException("A disk file has one architecture: expected --arch amd64, arm64 or riscv64.");
+        }
         String pinned = engine.images().store().scratch((layout, _) -> {
-            String digest = DiskLayout.write(file, layout, Disk.LARGEST);
+            String digest = DiskLayout.write(file, architectures.getFirst(), layout, Disk.LARGEST);
             return images.importFrom(layout, image(a) + ":" + digest.substring(0, TAG));
         });
         Map<String, Object> all = new LinkedHashMap<>(fields);

@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.deploy;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Once;
@@ -79,6 +81,18 @@ public final class DeploymentDirectives {
     boolean isDeployed(Deployment deployment) {
         Directive before = all().get(deployment.instance());
         return before != null && standing(before).deployment().image().equals(deployment.image());
+    }
+
+    List<Director.NodeReport> nodes() {
+        return director.nodes();
+    }
+
+    /// The deployment of that name, if it has the same images.
+    Optional<Deployment> withSameImages(Deployment deployment) {
+        return Optional.ofNullable(all().get(deployment.instance()))
+                .map(directive -> standing(directive).deployment())
+                .filter(old -> old.images().equals(deployment.images())
+                        && old.machine().isPresent() == deployment.machine().isPresent());
     }
 
     /// Whether any container of a deployment of that name runs this image already.
@@ -232,7 +246,7 @@ public final class DeploymentDirectives {
         return new Directive(
                         Directed.COMPONENT,
                         "",
-                        selector(placement),
+                        selector(placement, before),
                         places(deployment),
                         deployment.serviceClass().priority(),
                         before == null ? Optional.empty() : rollout(deployment, before),
@@ -254,12 +268,19 @@ public final class DeploymentDirectives {
                 .with(State.of(state(deployment)));
     }
 
-    private static Selector selector(Placement placement) {
+    private Selector selector(Placement placement, Directive before) {
         Map<String, String> labels = new LinkedHashMap<>(placement.labels());
         if (!placement.grant().isEmpty()) {
             labels.put(Grants.LABEL, placement.grant());
         }
-        return new Selector(placement.roles(), labels);
+        var selector = new Selector(placement.roles(), labels);
+        List<String> usable = placement.usableArchitectures();
+        if (usable.isEmpty()) {
+            return selector;
+        }
+        boolean wasRestricted =
+                before != null && !Architectures.required(before.selector()).isEmpty();
+        return Architectures.requiring(selector, new ArchitectureChoice(nodes()).selected(usable, wasRestricted));
     }
 
     private static State.Kind state(Deployment deployment) {
@@ -293,6 +314,12 @@ public final class DeploymentDirectives {
         Deployment old = standing(before).deployment();
         if (!old.placement().grant().equals(deployment.placement().grant())) {
             // A rollback restores the document but not the selector, so it could not return to the old grant.
+            return Optional.empty();
+        }
+        List<String> from = old.placement().usableArchitectures();
+        List<String> to = deployment.placement().usableArchitectures();
+        if (!from.isEmpty() && !to.isEmpty() && Collections.disjoint(from, to)) {
+            // Nor to the old architecture.
             return Optional.empty();
         }
         boolean same = old.container().equals(deployment.container());

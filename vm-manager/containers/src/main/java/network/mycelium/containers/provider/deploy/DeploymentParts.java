@@ -43,6 +43,7 @@ public final class DeploymentParts implements DesiredKind {
             Document.IMAGE_VOLUMES,
             Document.IMAGE_HEALTH,
             Document.IMAGE_PORTS,
+            Document.IMAGE_ARCHITECTURES,
             Machine.Assigned.FIELD);
 
     private final Director director;
@@ -141,7 +142,8 @@ public final class DeploymentParts implements DesiredKind {
         Map<String, Object> said = preparation.withDefaults(said(part, fields));
         before.ifPresent(old -> keepImage(said, old));
         before.ifPresent(old -> CompanionImages.keep(said, old));
-        for (String field : List.of(Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH, Document.IMAGE_PORTS)) {
+        for (String field : List.of(
+                Document.IMAGE_VOLUMES, Document.IMAGE_HEALTH, Document.IMAGE_PORTS, Document.IMAGE_ARCHITECTURES)) {
             read.map(directive -> directing.standing(directive).fields())
                     .filter(old -> old.get(IMAGE).equals(said.get(IMAGE)) && old.containsKey(field))
                     .ifPresent(old -> said.put(field, old.get(field)));

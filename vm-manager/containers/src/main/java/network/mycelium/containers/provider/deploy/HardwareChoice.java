@@ -7,16 +7,18 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.Machine.DataDisk;
 import network.mycelium.containers.machines.qemu.program.CpuModels;
+import network.mycelium.containers.machines.qemu.program.GuestPlatform;
 
 /// Chooses the CPU model of a VM from what the nodes report, and checks a change of its hardware.
 ///
-/// @param nodes the reachable ones that the VM's roles select
-record HardwareChoice(List<NodeReport> nodes) {
+/// @param nodes the reachable ones that the VM's roles and architecture select
+record HardwareChoice(List<NodeReport> nodes, String architecture) {
     /// The director reports it for every node, as `x86-64-v3 Linux 6.12.0`.
     private static final String PLATFORM = "platform";
 
@@ -28,9 +30,13 @@ record HardwareChoice(List<NodeReport> nodes) {
 
     static HardwareChoice of(List<NodeReport> all, Deployment deployment) {
         List<String> roles = deployment.placement().roles();
-        return new HardwareChoice(all.stream()
-                .filter(node -> node.alive() && (roles.isEmpty() || !Collections.disjoint(roles, node.roles())))
-                .toList());
+        String architecture = ArchitectureChoice.ofVm(deployment);
+        return new HardwareChoice(
+                all.stream()
+                        .filter(node -> List.of("", architecture).contains(Architectures.of(node)))
+                        .filter(node -> node.alive() && (roles.isEmpty() || !Collections.disjoint(roles, node.roles())))
+                        .toList(),
+                architecture);
     }
 
     /// The CPU model to record. A VM keeps its hardware unless the change asks for something that this lacks.
@@ -39,6 +45,18 @@ record HardwareChoice(List<NodeReport> nodes) {
     /// @return empty for the hardware of older versions
     /// @throws IllegalArgumentException if a node would ignore what the VM asks for
     String cpuModel(Machine wanted, Optional<Machine> old, List<String> notes) {
+        GuestPlatform platform = GuestPlatform.of(architecture)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("VMs are not supported on %s.".formatted(architecture)));
+        if (platform != GuestPlatform.AMD64) {
+            if (wanted.hardware().firmware() == Machine.Firmware.BIOS) {
+                throw new IllegalArgumentException("A VM on %s has no BIOS. Omit --firmware.".formatted(architecture));
+            }
+            return platform.baseCpu();
+        }
+        // A new disk may have changed the architecture.
+        old = old.filter(
+                one -> GuestPlatform.ofBaseCpu(one.assigned().cpuModel()).isEmpty());
         String kept = old.map(one -> one.assigned().cpuModel()).orElse("");
         boolean isDefault = wanted.hardware().isDefault();
         if (!kept.isEmpty() || old.isPresent() && isDefault) {

@@ -1,11 +1,17 @@
 package network.mycelium.containers.provider.deploy;
 
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import network.mycelium.component.Architectures;
+import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.core.Companion;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.Image;
 import network.mycelium.containers.images.Resolved;
@@ -56,7 +62,58 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
             // Its driver decides what the image means.
             return document;
         }
-        return pinMain(pinCompanions(document), again);
+        return withArchitectures(pinMain(pinCompanions(document), again), again);
+    }
+
+    private Document withArchitectures(Document pinned, boolean again) throws ImageFault {
+        Deployment deployment = pinned.deployment();
+        Optional<List<String>> known =
+                directing.withSameImages(deployment).map(old -> old.placement().imageArchitectures());
+        if (known.isPresent() && !again) {
+            return pinned.with(Document.IMAGE_ARCHITECTURES, known.get().isEmpty() ? null : known.get());
+        }
+        Map<String, List<String>> byImage = new LinkedHashMap<>();
+        for (String image : deployment.images()) {
+            byImage.put(image, engine.images().architectures(Reference.parse(image)));
+        }
+        List<String> shared = new ArrayList<>(byImage.get(deployment.image()));
+        byImage.values().forEach(shared::retainAll);
+        if (shared.isEmpty()) {
+            throw new ImageFault("The images of %s have no architecture in common: %s."
+                    .formatted(
+                            deployment.instance(),
+                            byImage.entrySet().stream()
+                                    .map(each ->
+                                            "%s has %s".formatted(each.getKey(), String.join(", ", each.getValue())))
+                                    .collect(Collectors.joining("; "))));
+        }
+        Document result = pinned.with(Document.IMAGE_ARCHITECTURES, shared);
+        List<String> usable = result.deployment().placement().usableArchitectures();
+        if (fetches) {
+            for (String image : deployment.images()) {
+                fetchForOthers(engine, Reference.parse(image), usable, directing.nodes(), warnings);
+            }
+        }
+        return result;
+    }
+
+    /// Fetches an image for the other architectures of the network, whose nodes may have no access to the registry.
+    ///
+    /// @param wanted the architectures on which it may run
+    public static void fetchForOthers(
+            Engine engine, Reference image, List<String> wanted, List<NodeReport> nodes, Warnings warnings)
+            throws ImageFault {
+        for (String architecture : wanted) {
+            if (!architecture.equals(Architectures.here())
+                    && nodes.stream().map(Architectures::of).anyMatch(architecture::equals)) {
+                try {
+                    engine.images().fetchLayers(engine.images().find(image, Platform.of(architecture)));
+                } catch (ImageFault e) {
+                    warnings.note("The nodes with %s have to download %s themselves. %s"
+                            .formatted(architecture, image.familiar(), e.getMessage()));
+                }
+            }
+        }
     }
 
     private Document pinCompanions(Document document) throws ImageFault {
@@ -77,7 +134,7 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
     }
 
     private Image resolve(Reference reference) throws ImageFault {
-        Resolved found = engine.images().renew(reference, Platform.here());
+        Resolved found = engine.images().renew(reference);
         if (found.isSuspect()) {
             warnings.warn(found.warning().orElseThrow());
         } else if (found.warning().isPresent()) {

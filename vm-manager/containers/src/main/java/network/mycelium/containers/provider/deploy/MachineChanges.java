@@ -75,10 +75,12 @@ public record MachineChanges(
     ///
     /// @param order the operator's decision on the disk, if there is one
     /// @throws IllegalArgumentException if the change would lose the disk or cannot be carried out
-    public Change check(Document wanted, Optional<DiskOrder> order) throws IOException {
-        Deployment deployment = wanted.deployment();
-        Optional<Deployment> before = Optional.ofNullable(directing.all().get(deployment.instance()))
+    public Change check(Document asked, Optional<DiskOrder> order) throws IOException {
+        Optional<Deployment> before = Optional.ofNullable(
+                        directing.all().get(asked.deployment().instance()))
                 .map(directive -> directing.standing(directive).deployment());
+        Document wanted = withOneArchitecture(asked, before, order);
+        Deployment deployment = wanted.deployment();
         Optional<Machine> old = before.flatMap(Deployment::machine);
         if (deployment.machine().isEmpty()) {
             if (order.isPresent()) {
@@ -138,6 +140,23 @@ public record MachineChanges(
         }
         Document changed = wanted.with("machine", fields).with(Assigned.FIELD, assigned);
         return new Change(directing.changed(changed.fields(), true), before, userData, notes);
+    }
+
+    /// The image of a VM may have several architectures, but its disk has one.
+    private Document withOneArchitecture(Document wanted, Optional<Deployment> before, Optional<DiskOrder> order) {
+        Deployment deployment = wanted.deployment();
+        if (deployment.machine().isEmpty()
+                || deployment.placement().imageArchitectures().isEmpty()) {
+            return wanted;
+        }
+        boolean keepsDisk = order.isEmpty() || order.get().disk().isPresent();
+        Optional<Deployment> old = before.filter(
+                one -> keepsDisk && one.machine().isPresent() && one.image().equals(deployment.image()));
+        Optional<String> diskPeer = current(deployment.instance())
+                .filter(disk -> keepsDisk && StoredDisk.isOf(disk.copy().name(), deployment.image()))
+                .map(Located::peer);
+        String architecture = new ArchitectureChoice(director.nodes()).ofVm(deployment, old, diskPeer);
+        return wanted.with(Document.IMAGE_ARCHITECTURES, List.of(architecture));
     }
 
     private static Map<String, Object> machineFields(Document document) {

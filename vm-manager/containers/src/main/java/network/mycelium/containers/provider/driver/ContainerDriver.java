@@ -79,6 +79,7 @@ public final class ContainerDriver implements RuntimeDriver {
     public RuntimeTask start(TaskContext context) throws Exception {
         String document = context.document();
         Deployment deployment = Document.parse(document).deployment();
+        ArchitectureCheck.require(deployment);
         int number = context.replica();
         var changed = new GivenChanges(deployment, context::restart);
         Engine.Parts parts = context.interruptibly(engine::parts);
@@ -89,7 +90,7 @@ public final class ContainerDriver implements RuntimeDriver {
             requireInit(deployment);
             Map<String, LocalImage> images = new HashMap<>();
             for (String name : deployment.images()) {
-                Image found = context.interruptibly(() -> image(name));
+                Image found = context.interruptibly(() -> image(deployment, name));
                 Unpacked unpacked =
                         ends.add(context.interruptibly(() -> engine.images().unpack(found)));
                 images.put(name, new LocalImage(found.config(), unpacked.layers()));
@@ -190,8 +191,9 @@ public final class ContainerDriver implements RuntimeDriver {
         }
     }
 
-    private Image image(String name) throws IOException {
+    private Image image(Deployment deployment, String name) throws IOException, UnfitException {
         var reference = network.mycelium.containers.images.model.Reference.parse(name);
+        ArchitectureCheck.require(deployment, reference, engine.images());
         return engine.images().find(reference, Platform.here());
     }
 

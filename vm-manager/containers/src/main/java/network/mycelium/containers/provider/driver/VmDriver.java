@@ -80,6 +80,7 @@ public final class VmDriver implements RuntimeDriver {
     public RuntimeTask start(TaskContext context) throws Exception {
         String document = context.document();
         Deployment deployment = Document.parse(document).deployment();
+        ArchitectureCheck.require(deployment);
         if (deployment.hasReplicatedVolume()) {
             return replicated(deployment, context);
         }

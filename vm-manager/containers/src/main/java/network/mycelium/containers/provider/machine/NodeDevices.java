@@ -112,7 +112,7 @@ final class NodeDevices implements Devices {
     /// A standby receives the variables of its VM instead.
     private void initialize(Disk variables) throws IOException {
         if (!attachment.isStandby() && variables.changed().isEmpty()) {
-            variables.write(0, ByteBuffer.wrap(Files.readAllBytes(Uefi.find().variables())));
+            variables.write(0, ByteBuffer.wrap(Uefi.find().firstVariables()));
             variables.flush();
         }
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
@@ -102,7 +103,15 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
     private static boolean selects(Directive.Selector selector, Member member, Collection<String> roles) {
         return !member.revoked()
                 && member.access().compareTo(Access.STANDARD) >= 0
-                && selector.selects(roles, member.labels(), selector.least());
+                // An unreachable node reports no architecture.
+                && Architectures.requiring(selector, List.of()).selects(roles, member.labels(), selector.least());
+    }
+
+    /// A copy is on a node that can take over from it. A node that has just restarted keeps its copies.
+    private static boolean mayRun(Directive directive, NodeReport node) {
+        List<String> required = Architectures.required(directive.selector());
+        String its = Architectures.of(node);
+        return required.isEmpty() || its.isEmpty() || required.contains(its);
     }
 
     Set<String> reachable() {
@@ -128,7 +137,10 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
             if (node.alive() || node.peer().equals(self)) {
                 reachable.add(node.peer());
                 // Without a directive the container is about to stop.
-                if (member.isPresent() && node.maintenance().isEmpty() && directive.isPresent()) {
+                if (member.isPresent()
+                        && node.maintenance().isEmpty()
+                        && directive.isPresent()
+                        && mayRun(directive.get(), node)) {
                     eligible.add(node.peer());
                 }
             }

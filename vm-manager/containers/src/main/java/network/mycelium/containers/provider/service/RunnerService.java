@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.Set;
 import java.util.UUID;
+import network.mycelium.component.Director;
 import network.mycelium.containers.images.Image;
 import network.mycelium.containers.images.Resolved;
 import network.mycelium.containers.images.Unpacked;
@@ -27,9 +29,11 @@ import org.osgi.service.component.annotations.Reference;
 @Component
 public final class RunnerService implements ContainerRunner {
     private final Engine engine;
+    private final Director director;
 
     @Activate
-    public RunnerService(@Reference Engine engine) {
+    public RunnerService(@Reference Engine engine, @Reference Director director) {
+        this.director = director;
         this.engine = engine;
     }
 
@@ -40,14 +44,26 @@ public final class RunnerService implements ContainerRunner {
     @Override
     public String resolve(String image) throws IOException, InterruptedException {
         try {
-            Resolved found = engine.images().renew(parse(image), Platform.here());
+            Resolved found = engine.images().renew(parse(image));
             if (found.isSuspect()) {
                 ImagePinning.REFUSE.warn(found.warning().orElseThrow());
             } else if (found.warning().isPresent()) {
                 ImagePinning.REFUSE.note(found.warning().get());
             }
             engine.images().fetchLayers(found.image());
-            return found.image().reference().familiar();
+            var pinned = found.image().reference();
+            ImagePinning.fetchForOthers(
+                    engine, pinned, engine.images().architectures(pinned), director.nodes(), ImagePinning.REFUSE);
+            return pinned.familiar();
+        } catch (IOException e) {
+            throw unlessInterrupted(e);
+        }
+    }
+
+    @Override
+    public Set<String> architectures(String image) throws IOException, InterruptedException {
+        try {
+            return Set.copyOf(engine.images().architectures(parse(image)));
         } catch (IOException e) {
             throw unlessInterrupted(e);
         }

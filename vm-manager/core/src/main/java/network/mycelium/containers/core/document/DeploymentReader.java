@@ -47,6 +47,9 @@ final class DeploymentReader {
     private static final Pattern SERVICE = Pattern.compile("[a-z0-9-]{1,63}\\.[a-z0-9-]{1,63}");
     private static final Pattern CAPABILITY = Pattern.compile("CAP_[A-Z_]{1,32}");
     private static final Pattern GRANT = Pattern.compile("[a-z0-9.-]{0,63}");
+    /// Refuses the names that `uname` prints, which no node reports.
+    private static final Pattern ARCHITECTURE = Pattern.compile("(?!aarch64)[a-z0-9]{2,12}");
+
     private static final String A_LABEL =
             "a DNS label: 1 to 63 lowercase letters, digits and hyphens, with no hyphen at either end";
 
@@ -122,7 +125,7 @@ final class DeploymentReader {
                 fields.choice("restart", job.isPresent() ? Restart.NEVER : Restart.ALWAYS),
                 job,
                 JobReader.dependencies(fields, name, namespace),
-                placement(placement),
+                placement(placement, architectures(fields, Document.IMAGE_ARCHITECTURES)),
                 update(fields.object("update")),
                 endpoint(fields.object("endpoint"), ports),
                 DiscoveryReader.read(fields, ports),
@@ -181,7 +184,19 @@ final class DeploymentReader {
                 fields.truth("input", false));
     }
 
-    private static Placement placement(Fields fields) {
+    private static List<String> architectures(Fields fields, String name) {
+        List<String> all = fields.texts(name, 8);
+        for (String each : all) {
+            if (!ARCHITECTURE.matcher(each).matches()) {
+                throw fields.fault(
+                        name,
+                        "invalid architecture %s: expected amd64, arm64 or riscv64".formatted(Fields.shown(each)));
+            }
+        }
+        return all;
+    }
+
+    private static Placement placement(Fields fields, List<String> imageArchitectures) {
         var placement = new Placement(
                 fields.texts("roles", 16),
                 fields.pairs("labels", MOST_ITEMS),
@@ -198,7 +213,9 @@ final class DeploymentReader {
                             }
                             return new Preference(f.text("members", ""), f.number("weight", 50, 1, 100));
                         }),
-                fields.text("grant", "", GRANT, "the ID of a market request or grant, such as r-81f2c04a"));
+                fields.text("grant", "", GRANT, "the ID of a market request or grant, such as r-81f2c04a"),
+                architectures(fields, "architectures"),
+                imageArchitectures);
         fields.done();
         return placement;
     }

@@ -27,6 +27,8 @@ public final class Document {
     /// The field with the ports that the image exposes. While `ports` equals it, they follow the image. Its
     /// prefix lets earlier versions, which refuse unknown fields, still change the deployment.
     public static final String IMAGE_PORTS = "x-image-ports";
+    /// The field with the architectures that all images have; of a VM, that of its disk. Earlier versions wrote none.
+    public static final String IMAGE_ARCHITECTURES = "x-image-architectures";
 
     /// The field that a node adds to the document of one stateful replica. It is never signed.
     public static final String ORDINAL = "ordinal";

@@ -1,6 +1,7 @@
 package network.mycelium.containers.images.document;
 
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.ImageFault;
@@ -17,15 +18,20 @@ public final class PlatformChoice {
     ///
     /// @throws ImageFault if there is none, naming those that there are
     public static Descriptor of(Document.Index index, Platform platform) throws ImageFault {
+        return find(index, platform)
+                .orElseThrow(() -> new ImageFault(
+                        "The image has nothing for %s, only for %s.".formatted(platform, others(index))));
+    }
+
+    /// As [#of]; empty if there is none.
+    public static Optional<Descriptor> find(Document.Index index, Platform platform) {
         return index.manifests().stream()
                 .filter(image -> !image.annotations().containsKey(KIND))
                 .filter(image -> image.platform()
                         .map(platform::runs)
                         .orElse(index.manifests().size() == 1))
                 .max(Comparator.comparing(image ->
-                        image.platform().map(found -> rank(found, platform)).orElse("")))
-                .orElseThrow(() -> new ImageFault(
-                        "The image has nothing for %s, only for %s.".formatted(platform, others(index))));
+                        image.platform().map(found -> rank(found, platform)).orElse("")));
     }
 
     /// The same variant first. Where this machine's is not known, what does without any, else the newest that it has.

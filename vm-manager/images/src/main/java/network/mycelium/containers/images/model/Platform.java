@@ -8,7 +8,13 @@ import java.util.Locale;
 public record Platform(String os, String architecture, String variant) {
     /// That of this machine. Containers run on Linux, whatever this process runs on.
     public static Platform here() {
-        String machine = System.getProperty("os.arch", "").toLowerCase(Locale.ROOT);
+        return of(System.getProperty("os.arch", "").toLowerCase(Locale.ROOT));
+    }
+
+    /// That of a Linux host.
+    ///
+    /// @param machine its architecture, as Java, `uname` or Go names it
+    public static Platform of(String machine) {
         return switch (machine) {
             case "amd64", "x86_64" -> new Platform("linux", "amd64", "");
             case "aarch64", "arm64" -> new Platform("linux", "arm64", "v8");

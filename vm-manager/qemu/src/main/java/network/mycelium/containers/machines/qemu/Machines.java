@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import network.mycelium.containers.machines.qemu.program.GuestPlatform;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.program.QemuSandbox;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
@@ -41,6 +42,9 @@ public final class Machines implements GuestHost {
     private static final System.Logger LOG = System.getLogger(Machines.class.getName());
     /// For QEMU itself, with the code that it translated.
     private static final long OVERHEAD = 256L << 20;
+
+    /// The machine type `virt` always has two flash chips of up to 64 MiB, which QEMU keeps in memory.
+    private static final long FLASH = 128L << 20;
 
     private static final int THREADS = 256;
     private static final Duration RETRY = Duration.ofSeconds(1);
@@ -165,7 +169,9 @@ public final class Machines implements GuestHost {
         Qemu its = description.with(qemu);
         var sockets = new Sockets(folder.resolve(spec.name()));
         Boot boot = host.boot(spec);
-        Optional<Uefi> uefi = Uefi.isUsed(spec.hardware(), boot) ? Optional.of(Uefi.find()) : Optional.empty();
+        Optional<Uefi> uefi = Uefi.isUsed(its.platform(), spec.hardware(), boot)
+                ? Optional.of(Uefi.find(its.platform()))
+                : Optional.empty();
         if (runtime.containers().stream().anyMatch(other -> other.id().equals(spec.name()))) {
             throw new IOException("A container or VM named " + spec.name() + " already exists");
         }
@@ -228,8 +234,9 @@ public final class Machines implements GuestHost {
         if (host.library().isPresent() && Files.exists(Path.of("/dev/userfaultfd"))) {
             devices.add("/dev/userfaultfd");
         }
+        long overhead = OVERHEAD + (its.platform() == GuestPlatform.AMD64 ? 0 : FLASH);
         // Half a CPU is for QEMU itself, so that it responds while the guest is busy.
-        return new Limits(spec.memoryBytes() + OVERHEAD, spec.processors() + 0.5, THREADS, devices);
+        return new Limits(spec.memoryBytes() + overhead, spec.processors() + 0.5, THREADS, devices);
     }
 
     private java.util.function.BiConsumer<String, Map<String, Object>> events(String name) {

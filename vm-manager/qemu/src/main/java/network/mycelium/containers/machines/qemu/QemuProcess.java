@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.qmp.Monitor;
 import network.mycelium.containers.machines.qemu.spec.CommandLine;
 import network.mycelium.containers.machines.qemu.spec.Description;
@@ -153,7 +152,7 @@ final class QemuProcess {
         try (var logs = container.logs(LogQuery.last(5))) {
             return new String(logs.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
-                    .filter(line -> line.startsWith(Qemu.PROGRAM))
+                    .filter(line -> line.startsWith("qemu-system-"))
                     .reduce((first, second) -> second)
                     .orElse("its QEMU has ended; " + container.fault());
         } catch (IOException | RuntimeFault e) {

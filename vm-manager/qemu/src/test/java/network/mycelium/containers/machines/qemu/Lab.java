@@ -54,15 +54,29 @@ public final class Lab implements AutoCloseable {
     }
 
     Machines machines(Runtime runtime, String node, Qemu qemu, Consumer<Builder> shape) throws IOException {
+        return machines(runtime, node, qemu, TestGuest.directory(), shape);
+    }
+
+    /// @param guest a directory with its kernel, initramfs and disk
+    Machines machines(Runtime runtime, String node, Qemu qemu, Path guest) throws IOException {
+        return machines(runtime, node, qemu, guest, container -> {});
+    }
+
+    private Machines machines(Runtime runtime, String node, Qemu qemu, Path guest, Consumer<Builder> shape)
+            throws IOException {
         Path disks = Files.createDirectories(folder.resolve(node + "-disks"));
-        var host = new TestHost(TestGuest.directory(), disks, shape);
+        var host = new TestHost(guest, disks, shape);
         hosts.add(host);
         return new Machines(runtime, folder.resolve(node + "-m"), qemu, host);
     }
 
     /// Has machines go on from a snapshot's disk.
     void give(Snapshot snapshot) throws IOException {
-        hosts.getLast().give(snapshot.spec().name(), snapshot.disk());
+        give(snapshot.spec().name(), snapshot.disk());
+    }
+
+    void give(String name, Path disk) throws IOException {
+        hosts.getLast().give(name, disk);
     }
 
     @Override

@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import network.mycelium.containers.machines.qemu.program.GuestPlatform;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
+import network.mycelium.containers.machines.qemu.spec.Uefi;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.GuestOutput;
@@ -37,6 +39,9 @@ final class TestHost implements Host, AutoCloseable {
 
     @Override
     public Boot boot(MachineSpec spec) {
+        if (spec.hardware().firmware().equals("uefi")) {
+            return Boot.of(guest.resolve("disk.raw"));
+        }
         return new Boot(
                 guest.resolve("disk.raw"),
                 Optional.of(guest.resolve("kernel")),
@@ -51,6 +56,14 @@ final class TestHost implements Host, AutoCloseable {
             try (var made = new RandomAccessFile(file.toFile(), "rw")) {
                 made.setLength(DISK);
             }
+        }
+        if (description.spec().hardware().firmware().equals("uefi")) {
+            Uefi uefi = Uefi.find(GuestPlatform.ofMachine(description.machine()).orElseThrow());
+            Path variables = Files.write(folder.resolve("variables"), uefi.firstVariables());
+            try (var padded = new RandomAccessFile(variables.toFile(), "rw")) {
+                padded.setLength(Files.size(uefi.variables()));
+            }
+            disks.add(new ServedDisk(variables, sockets.uefiVariables()));
         }
         var disk = new ServedDisk(file, sockets.disk());
         disks.add(disk);

@@ -51,6 +51,15 @@ final class ImageRunner implements JobRunner {
         }
     }
 
+    @Override
+    public Set<String> architectures(Program program) throws ProgramException, IOException, InterruptedException {
+        try {
+            return containers.architectures(reference(program));
+        } catch (IllegalArgumentException e) {
+            throw new ProgramException(e.getMessage(), e);
+        }
+    }
+
     private static String reference(Program program) throws ProgramException {
         if (program instanceof Program.ContainerImage image) {
             return image.reference();

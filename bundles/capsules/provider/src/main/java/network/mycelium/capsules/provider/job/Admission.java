@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.TreeSet;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.core.job.SlotShape;
@@ -46,8 +47,12 @@ final class Admission {
         this.planner = planner;
     }
 
-    /// Pins the job's content, and returns the body to sign.
-    JobBody admit(JobRequest request, ContentPins.Holding holding) throws JobException, InterruptedException {
+    /// @param body what is to be signed
+    /// @param architectures on which its program runs; empty for any
+    record Admitted(JobBody body, Set<String> architectures) {}
+
+    /// Pins the job's content.
+    Admitted admit(JobRequest request, ContentPins.Holding holding) throws JobException, InterruptedException {
         JobBody job = request.body();
         Action action = job.action();
         if (!Actions.isSupported(action)) {
@@ -58,11 +63,7 @@ final class Admission {
         if (shape.timeout().compareTo(MAX_TIMEOUT) > 0) {
             throw new JobException("The timeout is longer than %d days.".formatted(MAX_TIMEOUT.toDays()));
         }
-        if (request.grant().isPresent()) {
-            checkGrant(shape, job.verify());
-        } else {
-            checkRunners(shape, job.verify());
-        }
+        checkCapacity(shape, job.verify());
         planner.hold(job, holding);
         if (job.each().isPresent()) {
             planner.items(job.each().get());
@@ -76,7 +77,11 @@ final class Admission {
                 action.inputs(),
                 action.limits(),
                 action.salt());
-        return new JobBody(
+        Set<String> architectures = architectures(fixed, !fixed.program().equals(action.program()), job.name());
+        if (!architectures.isEmpty()) {
+            checkCapacity(shape.on(architectures), job.verify());
+        }
+        var body = new JobBody(
                 fixed,
                 job.each(),
                 job.dependencies(),
@@ -86,6 +91,33 @@ final class Admission {
                 job.nonce(),
                 job.name(),
                 job.inputNames());
+        return new Admitted(body, architectures);
+    }
+
+    /// An image with a digest need not be available on this node, so it is read only if the runners differ.
+    private Set<String> architectures(Action action, boolean isResolved, String name)
+            throws JobException, InterruptedException {
+        if (!(action.program() instanceof Action.Image(String reference))
+                || (!isResolved && directory.architectures().size() < 2)) {
+            return Set.of();
+        }
+        try (RunnerLoader.Use use = loader.use(Program.IMAGE)) {
+            return use.runner.architectures(new Program.ContainerImage(reference));
+        } catch (ProgramException | TaskFailure | IOException e) {
+            throw new JobException("Cannot run %s. %s".formatted(name, Texts.sentence(e)), e);
+        }
+    }
+
+    private void checkCapacity(SlotShape shape, int verify) throws JobException {
+        if (shape.grant().isEmpty()) {
+            checkRunners(shape, verify);
+        } else {
+            checkGrant(shape, verify);
+        }
+    }
+
+    private static String architectures(SlotShape shape) {
+        return String.join(" or ", new TreeSet<>(shape.architectures()));
     }
 
     private static Amounts amounts(SlotShape shape) throws JobException {
@@ -107,6 +139,13 @@ final class Admission {
                 .filter(found -> found.state().isOpen())
                 .orElseThrow(() -> new JobException(
                         "This node has no open market request %s. See `market requests`.".formatted(shape.grant())));
+        String provided = status.grant()
+                .map(grant -> directory.architecture(grant.provider()))
+                .orElse("");
+        if (!shape.runsOn(provided)) {
+            throw new JobException("The image requires the architecture %s, and the grant is on a member with %s."
+                    .formatted(architectures(shape), provided));
+        }
         if (!amounts(shape).fitsIn(status.request().amounts())) {
             throw new JobException("A task requires %s, and the grant has %s. Lower --cpus or --memory."
                     .formatted(amounts(shape), status.request().amounts()));
@@ -120,6 +159,14 @@ final class Admission {
         }
         directory.readOffers();
         Set<PeerId> able = directory.runners().all(shape, services.self());
+        if (able.size() < verify && !shape.architectures().isEmpty()) {
+            throw new JobException(
+                    "The image requires the architecture %s, and %s can give a task %s there. See `job runners`."
+                            .formatted(
+                                    architectures(shape),
+                                    able.isEmpty() ? "no member" : "only " + services.names(able),
+                                    needed));
+        }
         if (able.isEmpty()) {
             throw new JobException(
                     "No member can give a task %s. Lower --cpus or --memory, or see `job runners`.".formatted(needed));

@@ -132,8 +132,10 @@ final class JobQueue implements Jobs {
         ContentPins.Holding holding = pins.holding();
         boolean queued = false;
         try {
-            Capsule capsule = services.capsules().sign(admission.admit(request, holding), List.of());
-            var job = new QueuedJob(capsule, request.cache(), request.grant().orElse(""), holding);
+            Admission.Admitted admitted = admission.admit(request, holding);
+            Capsule capsule = services.capsules().sign(admitted.body(), List.of());
+            var job = new QueuedJob(
+                    capsule, request.cache(), request.grant().orElse(""), admitted.architectures(), holding);
             store.log.append(job.submission(), () -> store.put(job));
             QueuedJob first = get(job.id());
             queued = first.equals(job);

@@ -60,7 +60,12 @@ final class JobStore implements AutoCloseable {
     private void apply(QueueRecord record) {
         if (record.getType() == QueueRecord.Type.SUBMITTED) {
             Capsule capsule = CapsuleCodec.decode(record.getJob().toByteArray());
-            put(new QueuedJob(capsule, record.getCache(), record.getGrant(), pins.holding()));
+            put(new QueuedJob(
+                    capsule,
+                    record.getCache(),
+                    record.getGrant(),
+                    Set.copyOf(record.getArchitecturesList()),
+                    pins.holding()));
             return;
         }
         stored(JobWire.cid(record.getJob())).ifPresent(job -> {

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ final class QueuedJob {
     final String grant;
     final ContentPins.Holding holding;
 
+    private final Set<String> architectures;
     private final Map<String, EndedTask> ended = new TreeMap<>();
     private final Map<String, List<PeerId>> running = new HashMap<>();
     private final Deque<Note> notes = new ArrayDeque<>();
@@ -60,7 +63,8 @@ final class QueuedJob {
     /// @param offset in the attempt's output on this channel
     record Chunk(long version, long attempt, OutputSink.Channel channel, long offset, ByteString bytes) {}
 
-    QueuedJob(Capsule capsule, boolean cache, String grant, ContentPins.Holding holding) {
+    QueuedJob(Capsule capsule, boolean cache, String grant, Set<String> architectures, ContentPins.Holding holding) {
+        this.architectures = architectures;
         this.capsule = capsule;
         this.cache = cache;
         this.grant = grant;
@@ -73,7 +77,7 @@ final class QueuedJob {
     }
 
     SlotShape shape() {
-        return Actions.shape(body.action(), grant);
+        return Actions.shape(body.action(), grant).on(architectures);
     }
 
     private void changed() {
@@ -255,6 +259,7 @@ final class QueuedJob {
                 .setJob(ByteString.copyFrom(capsule.encoded()))
                 .setCache(cache)
                 .setGrant(grant)
+                .addAllArchitectures(new TreeSet<>(architectures))
                 .build();
     }
 

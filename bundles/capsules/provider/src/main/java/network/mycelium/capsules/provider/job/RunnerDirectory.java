@@ -4,14 +4,18 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.capsules.core.job.Capacity;
 import network.mycelium.capsules.core.job.Runners;
+import network.mycelium.component.Architectures;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.market.Amounts;
@@ -37,9 +41,9 @@ final class RunnerDirectory {
     private volatile Offers offers = new Offers(Map.of(), System.nanoTime() - FRESH.toNanos());
 
     /// Cached, because each job would otherwise read the reports of all members twice.
-    private volatile Announced announced = new Announced(List.of(), System.nanoTime() - FRESH.toNanos());
+    private volatile Announced announced = new Announced(List.of(), Map.of(), System.nanoTime() - FRESH.toNanos());
 
-    private record Announced(List<PeerId> peers, long readAt) {}
+    private record Announced(List<PeerId> peers, Map<PeerId, String> architectures, long readAt) {}
 
     private record Offers(Map<PeerId, OfferStatus> byProvider, long readAt) {}
 
@@ -70,13 +74,28 @@ final class RunnerDirectory {
     }
 
     private void readAnnouncements() {
-        List<PeerId> peers = services.current().director().stream()
+        Map<PeerId, String> architectures = new LinkedHashMap<>();
+        services.current().director().stream()
                 .flatMap(director -> director.nodes().stream())
                 .filter(report -> report.status().containsKey(STATUS_LINE))
-                .map(report -> PeerId.parse(report.peer()))
-                .filter(peer -> !peer.equals(services.self()))
-                .toList();
-        announced = new Announced(peers, System.nanoTime());
+                .forEach(report -> architectures.put(PeerId.parse(report.peer()), Architectures.of(report)));
+        architectures.remove(services.self());
+        announced = new Announced(List.copyOf(architectures.keySet()), architectures, System.nanoTime());
+    }
+
+    /// Empty if it is unknown.
+    String architecture(PeerId peer) {
+        return peer.equals(services.self())
+                ? Architectures.here()
+                : announced.architectures().getOrDefault(peer, "");
+    }
+
+    /// The known architectures of this node and of the other members that run this component.
+    SortedSet<String> architectures() {
+        return Stream.concat(Stream.of(services.self()), announced())
+                .map(this::architecture)
+                .filter(name -> !name.isEmpty())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     boolean isTrusted(PeerId peer) {
@@ -133,7 +152,7 @@ final class RunnerDirectory {
         Amounts amounts = offer.terms().amounts();
         return new Candidate(
                 peer,
-                new Capacity(amounts.milliCpus(), amounts.memoryBytes()),
+                new Capacity(amounts.milliCpus(), amounts.memoryBytes(), architecture(peer)),
                 isTrusted(peer) ? offer.unavailable() : "distrusted");
     }
 
@@ -145,7 +164,8 @@ final class RunnerDirectory {
         Map<Resource, Resources.Usage> usage = services.resources().usage();
         var own = new Capacity(
                 usage.get(Resource.PROCESSORS).total(),
-                usage.get(Resource.MEMORY).total());
+                usage.get(Resource.MEMORY).total(),
+                Architectures.here());
         return new Runners(shared, services.settings().runLocally() ? own : Capacity.NONE);
     }
 }

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.mycelium.capsules.runner.Limit;
 import network.mycelium.capsules.runner.Program;
 import network.mycelium.capsules.runner.ProgramException;
@@ -35,6 +36,11 @@ class ImageRunnerTest {
 
     private record FixedExit(Optional<ContainerExit.Limit> limit, List<String> skipped) implements ContainerRunner {
         static final FixedExit CLEAN = new FixedExit(Optional.empty(), List.of());
+
+        @Override
+        public Set<String> architectures(String image) {
+            return Set.of("arm64");
+        }
 
         @Override
         public String resolve(String image) {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import network.mycelium.component.Architectures;
 import network.mycelium.component.Director;
 import network.mycelium.containers.Deployments;
 import network.mycelium.containers.JobRunStatus;
@@ -87,7 +88,8 @@ final class ContainerView implements NativeView {
                             node.maintenance().isPresent(),
                             address(peer, choice),
                             node.roles(),
-                            labels);
+                            labels,
+                            Architectures.of(node));
                 })
                 .toList();
     }

@@ -9,6 +9,7 @@ import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
+import network.mycelium.kubernetes.core.object.ObjectKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,15 @@ class CommonManifestsTest {
     }
 
     @Test
+    void a_node_reports_its_architecture() {
+        cluster.settle();
+        JsonObject node = cluster.store.get(new ObjectKey(Kind.NODE, "", "ash")).orElseThrow();
+
+        assertThat(node.text("status", "nodeInfo", "architecture")).isEqualTo("arm64");
+        assertThat(node.text("metadata", "labels", "kubernetes.io/arch")).isEqualTo("arm64");
+    }
+
+    @Test
     void an_affinity_may_list_operating_systems_and_architectures() {
         Placement placement = placement(affinity("""
                 {key: kubernetes.io/os, operator: NotIn, values: [windows]}, \
@@ -51,7 +61,15 @@ class CommonManifestsTest {
                 {key: disk, operator: In, values: [ssd]}"""));
 
         assertThat(placement.labels()).containsOnlyKeys("disk");
-        assertThat(cluster.warnings).singleElement().asString().contains("kubernetes.io/arch is ignored");
+        assertThat(placement.architectures()).containsExactly("amd64", "arm64");
+        assertThat(cluster.warnings).isEmpty();
+        assertThat(placement("nodeSelector: {kubernetes.io/arch: arm64}").architectures())
+                .containsExactly("arm64");
+        assertThat(placement(affinity("{key: kubernetes.io/arch, operator: NotIn, values: [amd64, s390x]}"))
+                        .architectures())
+                .containsExactly("arm64", "riscv64");
+        assertThatThrownBy(() -> placement("nodeSelector: {kubernetes.io/arch: s390x}"))
+                .hasMessageContaining("none of the architectures");
         assertThatThrownBy(() -> placement(affinity("{key: kubernetes.io/os, operator: NotIn, values: [linux]}")))
                 .hasMessageContaining("In with one value");
         assertThatThrownBy(() -> placement(affinity("{key: disk, operator: In, values: [ssd, nvme]}")))

@@ -194,8 +194,8 @@ final class SimulatedContainers implements NativeView, NativeWrites, NativeRules
     @Override
     public List<NativeNode> nodes() {
         return List.of(
-                new NativeNode("peer-0", "ash", true, false, "192.0.2.1", Set.of(), Map.of("disk", "ssd")),
-                new NativeNode("peer-1", "Birch Tree", true, true, "", Set.of("hypha"), Map.of()));
+                new NativeNode("peer-0", "ash", true, false, "192.0.2.1", Set.of(), Map.of("disk", "ssd"), "arm64"),
+                new NativeNode("peer-1", "Birch Tree", true, true, "", Set.of("hypha"), Map.of(), ""));
     }
 
     @Override

@@ -19,19 +19,20 @@ public final class DiskLayout {
     private DiskLayout() {}
 
     /// @param disk raw or qcow2
+    /// @param architecture of the guest, such as `arm64`
     /// @param layout an empty directory
     /// @param largest bytes of a virtual disk
     /// @return the SHA-256 of the layer
     /// @throws IOException if no VM may boot from the file
-    public static String write(Path disk, Path layout, long largest) throws IOException {
+    public static String write(Path disk, String architecture, Path layout, long largest) throws IOException {
         Format.of(disk, disk.toString(), largest);
         Path blobs = Files.createDirectories(layout.resolve("blobs/sha256"));
         Path tar = blobs.resolve("layer");
         String layer = archive(disk, tar);
         Files.move(tar, blobs.resolve(layer));
         String config = """
-                {"architecture":"amd64","os":"linux","config":{},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}
-                """.formatted(layer);
+                {"architecture":"%s","os":"linux","config":{},"rootfs":{"type":"layers","diff_ids":["sha256:%s"]}}
+                """.formatted(architecture, layer);
         String manifest =
                 """
                 {"schemaVersion":2,"mediaType":"%smanifest.v1+json","config":%s,"layers":[%s]}

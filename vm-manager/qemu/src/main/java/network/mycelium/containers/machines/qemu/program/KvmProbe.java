@@ -39,21 +39,19 @@ record KvmProbe(Path folder, Settings settings) {
                     .said();
             Qemu accelerated = Qemu.of(program, said, "kvm");
             boolean hasKvm = Files.exists(Path.of(KVM));
-            if (hasKvm && boot(accelerated, "", LONGEST_KVM).exitCode() == WORKS) {
+            if (hasKvm && works(accelerated, boot(accelerated, "", LONGEST_KVM))) {
                 return accelerated;
             }
             Qemu translating = Qemu.of(program, said, Qemu.TRANSLATION);
             long begun = System.nanoTime();
             QemuSandbox.Result result = boot(translating, "", LONGEST);
-            if (result.exitCode() != WORKS) {
+            if (!works(translating, result)) {
                 throw new IOException("QEMU cannot start a VM on this host: " + result.lastLine());
             }
             // The result is cached until the host reboots, so a busy host must not be taken for one without KVM.
             int seconds =
                     (int) Duration.ofNanos(2 * (System.nanoTime() - begun)).toSeconds();
-            return hasKvm
-                            && seconds > LONGEST_KVM
-                            && boot(accelerated, "", seconds).exitCode() == WORKS
+            return hasKvm && seconds > LONGEST_KVM && works(accelerated, boot(accelerated, "", seconds))
                     ? accelerated
                     : translating;
         } finally {
@@ -64,7 +62,7 @@ record KvmProbe(Path folder, Settings settings) {
     void checkCpu(Qemu qemu, String model) throws IOException {
         try {
             QemuSandbox.Result result = boot(qemu, model, LONGEST);
-            if (result.exitCode() != WORKS) {
+            if (!works(qemu, result)) {
                 throw new IOException("This node cannot provide the CPU model %s with %s: %s"
                         .formatted(model, qemu.accelerator(), result.lastLine()));
             }
@@ -75,11 +73,19 @@ record KvmProbe(Path folder, Settings settings) {
 
     private QemuSandbox.Result boot(Qemu qemu, String cpuModel, int seconds) throws IOException {
         List<String> devices = qemu.accelerator().equals(Qemu.TRANSLATION) ? List.of() : List.of(KVM);
-        Path disk = Files.write(Files.createDirectories(folder).resolve("disk"), disk());
+        Path disk = Files.write(Files.createDirectories(folder).resolve("disk"), system(qemu.platform()));
         var command = new ArrayList<>(List.of(qemu.program()));
         command.addAll(qemu.hardware(cpuModel));
-        command.addAll(List.of("-m", "16M", "-device", "isa-debug-exit,iobase=0xf4,iosize=4"));
-        command.addAll(List.of("-drive", "if=virtio,format=raw,read-only=on,file=/disk"));
+        command.addAll(List.of("-m", "16M"));
+        command.addAll(
+                switch (qemu.platform()) {
+                    case AMD64 ->
+                        List.of(
+                                "-device", "isa-debug-exit,iobase=0xf4,iosize=4",
+                                "-drive", "if=virtio,format=raw,read-only=on,file=/disk");
+                    case ARM64 -> List.of("-kernel", "/disk");
+                    case RISCV64 -> List.of("-bios", "none", "-kernel", "/disk");
+                });
         return cell(seconds, command, List.of(new Mount(disk, "/disk", true, false)), devices);
     }
 
@@ -89,17 +95,29 @@ record KvmProbe(Path folder, Settings settings) {
                 folder.resolve("cell"), settings, seconds, command, given, new Limits(256 << 20, 0, 64, devices));
     }
 
-    private static byte[] disk() throws IOException {
-        try (var in = KvmProbe.class.getResourceAsStream("trial.hex")) {
+    /// Only a PC has a device that sets the exit code. The other systems power off.
+    private static boolean works(Qemu qemu, QemuSandbox.Result result) {
+        return result.exitCode() == (qemu.platform() == GuestPlatform.AMD64 ? WORKS : 0);
+    }
+
+    private static byte[] system(GuestPlatform platform) throws IOException {
+        if (platform != GuestPlatform.AMD64) {
+            return code(platform == GuestPlatform.ARM64 ? "trial-arm64.hex" : "trial-riscv64.hex");
+        }
+        byte[] disk = Arrays.copyOf(code("trial.hex"), DISK);
+        disk[SECTOR - 2] = 0x55;
+        disk[SECTOR - 1] = (byte) 0xaa;
+        return disk;
+    }
+
+    private static byte[] code(String resource) throws IOException {
+        try (var in = KvmProbe.class.getResourceAsStream(resource)) {
             var digits = new StringBuilder();
             new String(in.readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()
                     .map(line -> line.split(";", 2)[0].replace(" ", ""))
                     .forEach(digits::append);
-            byte[] disk = Arrays.copyOf(HexFormat.of().parseHex(digits), DISK);
-            disk[SECTOR - 2] = 0x55;
-            disk[SECTOR - 1] = (byte) 0xaa;
-            return disk;
+            return HexFormat.of().parseHex(digits);
         }
     }
 }

@@ -16,17 +16,16 @@ import network.mycelium.containers.runtime.Settings;
 /// @param machine the kind of machine that it makes, with a version, so that a later QEMU can make the same
 /// @param accelerator `kvm`, or `tcg`, which emulates the CPU and is about ten times slower
 public record Qemu(String program, String machine, String accelerator) {
-    public static final String PROGRAM = "qemu-system-x86_64";
+    public static final String PROGRAM = GuestPlatform.HERE.program();
 
     public static final String TRANSLATION = "tcg";
-    private static final String MACHINE = "pc-i440fx-";
     /// Translated code, beside the guest's memory; the usual size would be a quarter of the host's.
     private static final int TRANSLATED_MEBIBYTES = 64;
 
-    /// The machine type of the oldest supported QEMU, which every node can therefore create.
-    private static final String PORTABLE = MACHINE + "7.2";
+    /// The version of the oldest supported QEMU, whose machine type every node can therefore create.
+    private static final String PORTABLE = "7.2";
     /// QEMU removes a machine type after six years.
-    private static final String WITHOUT_PORTABLE = MACHINE + "13.0";
+    private static final String WITHOUT_PORTABLE = "13.0";
     /// In the runtime directory, which does not survive a reboot.
     private static final String KEPT = "qemu";
 
@@ -50,6 +49,10 @@ public record Qemu(String program, String machine, String accelerator) {
         return found;
     }
 
+    public GuestPlatform platform() {
+        return GuestPlatform.ofProgram(program);
+    }
+
     /// What all machines of this QEMU have, and its trial.
     ///
     /// @param cpuModel empty for that of older versions
@@ -61,16 +64,22 @@ public record Qemu(String program, String machine, String accelerator) {
                 "-display",
                 "none",
                 "-machine",
-                machine,
+                switch (platform()) {
+                    case AMD64 -> machine;
+                    // KVM provides only the host's interrupt controller, which is a GICv2 on a Raspberry Pi.
+                    case ARM64 -> machine + (translates ? ",gic-version=3" : ",gic-version=host");
+                    case RISCV64 -> "virt";
+                },
                 "-accel",
                 translates ? "tcg,thread=multi,tb-size=" + TRANSLATED_MEBIBYTES : accelerator,
                 "-cpu",
-                CpuModels.argument(cpuModel));
+                CpuModels.argument(platform(), cpuModel, translates));
     }
 
     /// The machine type for a VM that should be able to move to a node with an older QEMU.
     public String portableMachine() {
-        return makes(WITHOUT_PORTABLE) ? machine : PORTABLE;
+        String prefix = platform().machinePrefix();
+        return platform() == GuestPlatform.RISCV64 || makes(prefix + WITHOUT_PORTABLE) ? machine : prefix + PORTABLE;
     }
 
     /// Boots a small system with a CPU model, unless the model is known to work.
@@ -78,18 +87,23 @@ public record Qemu(String program, String machine, String accelerator) {
     /// @param folder for the trial; removed again
     /// @throws IOException if this host cannot provide the model
     public void checkCpu(String model, Path folder, Settings settings) throws IOException {
-        if (!model.isEmpty() && !(accelerator.equals(TRANSLATION) && CpuModels.PORTABLE.contains(model))) {
+        boolean isProbed = model.isEmpty() || model.equals(platform().baseCpu());
+        boolean isEmulated = platform() == GuestPlatform.AMD64
+                && accelerator.equals(TRANSLATION)
+                && CpuModels.PORTABLE.contains(model);
+        if (!isProbed && !isEmulated) {
             new KvmProbe(folder, settings).checkCpu(this, model);
         }
     }
 
     /// Whether it is of this kind, and not of a later version than this QEMU.
     public boolean makes(String other) {
-        return other.matches(MACHINE + "[0-9]{1,3}\\.[0-9]{1,3}") && number(other) <= number(machine);
+        return other.matches(platform().machinePrefix() + "[0-9]{1,3}\\.[0-9]{1,3}")
+                && number(other) <= number(machine);
     }
 
     private static int number(String machine) {
-        String[] version = machine.substring(MACHINE.length()).split("\\.");
+        String[] version = machine.substring(machine.lastIndexOf('-') + 1).split("\\.");
         return Integer.parseInt(version[0]) * 1000 + Integer.parseInt(version[1]);
     }
 
@@ -109,8 +123,8 @@ public record Qemu(String program, String machine, String accelerator) {
                 .map(folder -> Path.of(folder).resolve(program))
                 .filter(Files::isExecutable)
                 .findFirst()
-                .orElseThrow(() ->
-                        new IOException("The program " + program + " is not on this host; install qemu-system-x86"));
+                .orElseThrow(() -> new IOException("The program " + program + " is not on this host; install "
+                        + GuestPlatform.ofProgram(program).debianPackage()));
         return file + " " + Files.size(file) + " " + Files.getLastModifiedTime(file);
     }
 
@@ -128,6 +142,6 @@ public record Qemu(String program, String machine, String accelerator) {
         if (major < 7 || major == 7 && minor < 2) {
             throw new IOException("QEMU " + major + "." + minor + " is too old; VMs require 7.2 or later");
         }
-        return new Qemu(program, MACHINE + major + "." + minor, accelerator);
+        return new Qemu(program, GuestPlatform.ofProgram(program).machinePrefix() + major + "." + minor, accelerator);
     }
 }

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.containers.machines.qemu.program.GuestPlatform;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 
 /// QEMU's arguments. The same arguments give the same VM, so one QEMU can resume where another stopped.
@@ -40,8 +41,15 @@ public final class CommandLine {
                 "memory-backend-file,id=ram,share=on,size=" + memory + "M,mem-path=" + MEMORY,
                 "-machine",
                 "memory-backend=ram"));
+        boolean isPc = qemu.platform() == GuestPlatform.AMD64;
         // A guest that panics ends with a failure, so it is started again if that is wanted.
-        words.addAll(List.of("-action", "panic=exit-failure", "-device", "pvpanic", "-device", "virtio-rng-pci"));
+        words.addAll(List.of(
+                "-action",
+                "panic=exit-failure",
+                "-device",
+                isPc ? "pvpanic" : "pvpanic-pci",
+                "-device",
+                "virtio-rng-pci"));
         console(words);
         disk(words);
         network(words, spec);
@@ -49,7 +57,7 @@ public final class CommandLine {
         kernel(words, spec, boot);
         // Last, so that the devices above keep their PCI addresses, and the guest its interface names.
         dataDisks(words, spec.hardware().dataDisks());
-        if (!spec.hardware().isLegacy()) {
+        if (isPc && !spec.hardware().isLegacy()) {
             // GRUB's gfxterm requires a display. This one is in the guest's memory, so checkpoints have only its
             // changes.
             words.addAll(List.of("-device", "ramfb"));

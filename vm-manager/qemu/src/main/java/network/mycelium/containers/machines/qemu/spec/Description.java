@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.machines.qemu.program.CpuModels;
+import network.mycelium.containers.machines.qemu.program.GuestPlatform;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
 import network.mycelium.node.command.Json;
@@ -123,6 +124,14 @@ public record Description(MachineSpec spec, String machine, String accelerator, 
     ///
     /// @throws IOException if this node's cannot
     public Qemu with(Qemu here) throws IOException {
+        GuestPlatform platform = GuestPlatform.ofMachine(machine).orElse(here.platform());
+        if (platform != here.platform()) {
+            throw new IOException("%s has the architecture %s, and cannot move to a node with %s"
+                    .formatted(
+                            spec.name(),
+                            platform.architecture(),
+                            here.platform().architecture()));
+        }
         if (!accelerator.equals(Qemu.TRANSLATION) && !accelerator.equals(here.accelerator())) {
             throw new IOException(spec.name() + " runs with " + accelerator + ", which does not work on this node");
         }

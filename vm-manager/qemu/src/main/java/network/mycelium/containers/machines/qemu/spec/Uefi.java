@@ -6,17 +6,24 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import network.mycelium.containers.machines.qemu.program.GuestPlatform;
 
-/// The UEFI firmware of this host: the 4 MB build of OVMF, without Secure Boot. Other builds have another flash layout,
-/// so a VM could not move between them.
+/// The UEFI firmware of this host: the 4 MB build of OVMF, or AAVMF on arm64, without Secure Boot. Other builds have
+/// another flash layout, so a VM could not move between them.
 ///
 /// @param code is below `/usr`, which QEMU's container sees
 /// @param variables the template of a VM's variable store
 public record Uefi(Path code, Path variables) {
-    public static final long VARIABLES_BYTES = 540_672;
+    /// The size of a variable store on this host.
+    public static final long VARIABLES_BYTES = variablesBytes(GuestPlatform.HERE);
+
+    /// The rest of a larger template is padding.
+    private static final int USED_BYTES = 1 << 20;
 
     private static final List<Uefi> KNOWN = List.of(
             in("/usr/share/OVMF", "_4M.fd"), in("/usr/share/edk2/x64", ".4m.fd"), in("/usr/share/edk2/ovmf", ".fd"));
+    private static final Uefi AAVMF =
+            new Uefi(Path.of("/usr/share/AAVMF/AAVMF_CODE.fd"), Path.of("/usr/share/AAVMF/AAVMF_VARS.fd"));
     private static final int SECTOR = 512;
     private static final int BOOT_CODE = 440;
     private static final int FIRST_PARTITION_TYPE = 450;
@@ -28,21 +35,51 @@ public record Uefi(Path code, Path variables) {
         return new Uefi(Path.of(directory, "OVMF_CODE" + suffix), Path.of(directory, "OVMF_VARS" + suffix));
     }
 
+    private static long variablesBytes(GuestPlatform platform) {
+        return platform == GuestPlatform.ARM64 ? 64 << 20 : 540_672;
+    }
+
     /// @throws IOException if this host has none
     public static Uefi find() throws IOException {
-        for (Uefi one : KNOWN) {
-            if (Files.exists(one.code) && Files.exists(one.variables) && Files.size(one.variables) == VARIABLES_BYTES) {
+        return find(GuestPlatform.HERE);
+    }
+
+    /// @throws IOException if this host has none for the platform
+    public static Uefi find(GuestPlatform platform) throws IOException {
+        if (platform == GuestPlatform.RISCV64) {
+            throw new IOException("UEFI is not supported on riscv64; the VM's image requires a kernel in /disk");
+        }
+        boolean isArm = platform == GuestPlatform.ARM64;
+        for (Uefi one : isArm ? List.of(AAVMF) : KNOWN) {
+            if (Files.exists(one.code)
+                    && Files.exists(one.variables)
+                    && Files.size(one.variables) == variablesBytes(platform)) {
                 return one;
             }
         }
-        throw new IOException(
-                "The VM requires UEFI firmware, which is not on this host; install ovmf (its 4 MB build)");
+        throw new IOException("The VM requires UEFI firmware, which is not on this host; install "
+                + (isArm ? "qemu-efi-aarch64" : "ovmf (its 4 MB build)"));
+    }
+
+    /// The start of a new variable store, whose rest is zeros.
+    public byte[] firstVariables() throws IOException {
+        try (InputStream in = Files.newInputStream(variables)) {
+            return in.readNBytes(USED_BYTES);
+        }
     }
 
     /// Whether a VM boots by UEFI. It depends on the image and not on what the guest wrote, so all nodes agree.
     public static boolean isUsed(Hardware hardware, Boot boot) throws IOException {
+        return isUsed(GuestPlatform.HERE, hardware, boot);
+    }
+
+    /// As [#isUsed(Hardware, Boot)]. Only a PC has a BIOS.
+    public static boolean isUsed(GuestPlatform platform, Hardware hardware, Boot boot) throws IOException {
         if (!hardware.firmware().equals(Hardware.AUTO)) {
             return hardware.firmware().equals("uefi");
+        }
+        if (platform != GuestPlatform.AMD64) {
+            return boot.kernel().isEmpty();
         }
         try (InputStream in = Files.newInputStream(boot.disk())) {
             return boot.kernel().isEmpty() && isUefiOnly(Arrays.copyOf(in.readNBytes(SECTOR), SECTOR));

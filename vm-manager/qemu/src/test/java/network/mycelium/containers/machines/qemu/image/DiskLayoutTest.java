@@ -20,7 +20,7 @@ class DiskLayoutTest {
 
     private String write(byte[] disk) throws IOException {
         return DiskLayout.write(
-                Files.write(temp.resolve("disk"), disk), Files.createTempDirectory(temp, "layout"), 1 << 20);
+                Files.write(temp.resolve("disk"), disk), "amd64", Files.createTempDirectory(temp, "layout"), 1 << 20);
     }
 
     private static ByteBuffer qcow2() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.LabelSelector;
 
@@ -16,12 +17,20 @@ record PodPlacement(Compilation compilation) {
     private static final String ROLE = "node-role.kubernetes.io/";
     private static final String OS = "(beta\\.)?kubernetes\\.io/os";
     private static final String ARCH = "(beta\\.)?kubernetes\\.io/arch";
+    private static final Set<String> ARCHITECTURES = Set.of("amd64", "arm64", "riscv64");
     /// Nodes show these roles as labels. Any other key with that prefix may be a member's own label.
     private static final Set<String> ROLES = Set.of("sclerotium", "rhizomorph", "hypha");
 
     JsonObject compile() {
         Map<String, String> labels = new TreeMap<>();
-        compilation.pod().pairs("nodeSelector").forEach((key, value) -> select(key, value, "nodeSelector", labels));
+        Set<String> architectures = new TreeSet<>(ARCHITECTURES);
+        compilation.pod().pairs("nodeSelector").forEach((key, value) -> {
+            if (key.matches(ARCH)) {
+                architectures.retainAll(List.of(value));
+            } else {
+                select(key, value, "nodeSelector", labels);
+            }
+        });
         String field = "affinity.nodeAffinity." + REQUIRED;
         List<JsonObject> terms = compilation.pod().children("affinity", "nodeAffinity", REQUIRED, "nodeSelectorTerms");
         for (JsonObject term : terms) {
@@ -29,7 +38,8 @@ record PodPlacement(Compilation compilation) {
             if (terms.size() > 1
                     || term.has("matchFields")
                     || expressions.isEmpty()
-                    || !expressions.stream().allMatch(each -> admitsLinux(each) || isSelector(each))) {
+                    || !expressions.stream()
+                            .allMatch(each -> admitsLinux(each) || isArchitecture(each) || isSelector(each))) {
                 compilation
                         .findings()
                         .refuse(
@@ -37,7 +47,12 @@ record PodPlacement(Compilation compilation) {
                                 "Mycelium supports one term, whose expressions each use In with one value");
             } else {
                 expressions.stream()
-                        .filter(each -> !admitsLinux(each))
+                        .filter(PodPlacement::isArchitecture)
+                        .forEach(each -> architectures.removeIf(
+                                name -> each.texts("values").contains(name)
+                                        != each.text("operator").equals("In")));
+                expressions.stream()
+                        .filter(each -> !admitsLinux(each) && !isArchitecture(each))
                         .forEach(each ->
                                 select(each.text("key"), each.texts("values").getFirst(), field, labels));
             }
@@ -49,7 +64,17 @@ record PodPlacement(Compilation compilation) {
         if (roles.size() > 1) {
             compilation.findings().refuse(compilation.path("nodeSelector"), "Mycelium selects by one role at most");
         }
-        return apart(object("labels", labels, "roles", roles.isEmpty() ? null : roles));
+        if (architectures.isEmpty()) {
+            compilation
+                    .findings()
+                    .refuse(
+                            compilation.path(terms.isEmpty() ? "nodeSelector" : field),
+                            "it allows none of the architectures amd64, arm64 and riscv64");
+        }
+        return apart(object(
+                "labels", labels,
+                "roles", roles.isEmpty() ? null : roles,
+                "architectures", architectures.equals(ARCHITECTURES) ? null : List.copyOf(architectures)));
     }
 
     /// Such an expression matches every node.
@@ -59,9 +84,13 @@ record PodPlacement(Compilation compilation) {
     }
 
     private static boolean isSelector(JsonObject expression) {
-        int values = expression.list("values").size();
         return expression.text("operator").equals("In")
-                && (values == 1 || values > 1 && expression.text("key").matches(ARCH));
+                && expression.list("values").size() == 1;
+    }
+
+    private static boolean isArchitecture(JsonObject expression) {
+        return expression.text("key").matches(ARCH)
+                && expression.text("operator").matches("In|NotIn");
     }
 
     private void select(String key, String value, String field, Map<String, String> labels) {
@@ -73,8 +102,6 @@ record PodPlacement(Compilation compilation) {
                             path,
                             "Mycelium does not select by %s. Run `mycelium network label NODE KEY=VALUE`, and select that label"
                                     .formatted(key));
-        } else if (key.matches(ARCH)) {
-            compilation.findings().warn(path, key + " is ignored by Mycelium");
         } else if (!(key.matches(OS) && value.equals("linux"))
                 && !labels.computeIfAbsent(key, _ -> value).equals(value)) {
             compilation.findings().refuse(path, "no node has two values for the label " + key);

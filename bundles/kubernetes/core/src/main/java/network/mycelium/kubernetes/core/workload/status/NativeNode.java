@@ -6,6 +6,7 @@ import java.util.Set;
 ///
 /// @param peer its peer ID
 /// @param address an IP address of its host; empty if none is known
+/// @param architecture such as `arm64`; empty if it is unknown
 
 public record NativeNode(
         String peer,
@@ -14,4 +15,5 @@ public record NativeNode(
         boolean inMaintenance,
         String address,
         Set<String> roles,
-        Map<String, String> labels) {}
+        Map<String, String> labels,
+        String architecture) {}

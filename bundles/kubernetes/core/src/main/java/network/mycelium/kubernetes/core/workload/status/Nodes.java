@@ -70,6 +70,13 @@ public record Nodes(List<NativeNode> members) {
         Map<String, String> labels = new HashMap<>(node.labels());
         labels.put("kubernetes.io/hostname", name(node));
         labels.put("kubernetes.io/os", "linux");
+        // An unreachable node reports no architecture.
+        String architecture = node.architecture().isEmpty()
+                ? state.stored(Kind.NODE, "", name(node)).text("status", "nodeInfo", "architecture")
+                : node.architecture();
+        if (!architecture.isEmpty()) {
+            labels.put("kubernetes.io/arch", architecture);
+        }
         node.roles().forEach(role -> labels.put("node-role.kubernetes.io/" + role, "true"));
         List<JsonObject> addresses = new ArrayList<>(List.of(object("type", "Hostname", "address", name(node))));
         if (!node.address().isEmpty()) {
@@ -93,6 +100,10 @@ public record Nodes(List<NativeNode> members) {
                                 "conditions",
                                 conditions.list(),
                                 "nodeInfo",
-                                object("operatingSystem", "linux")));
+                                object(
+                                        "operatingSystem",
+                                        "linux",
+                                        "architecture",
+                                        architecture.isEmpty() ? null : architecture)));
     }
 }
