@@ -30,22 +30,30 @@ record InstalledDistribution(Path directory, Path user) {
     /// Runs `mycelium dist`.
     ///
     /// @return the package
-    static Path dist(Path scratch, String kind) throws Exception {
+    static Path dist(Path scratch, String kind, Object... options) throws Exception {
         Path target = Files.createDirectories(scratch.resolve("packages"));
         // Saves a run of Maven.
         Files.writeString(target.resolve("mycelium-sbom.json"), "{}");
-        Path checkout = ForeignPeers.checkout();
-        var environment = Map.of(
-                "checkout", checkout.toString(),
-                "dist", Core.dist().toString(),
-                "java_home", System.getProperty("java.home"));
-        String last = execute(environment, checkout.resolve("scripts/dist"), kind, "--to", target)
+        String last = tryDist(Stream.concat(Stream.of(kind, "--to", target), Stream.of(options))
+                        .toArray())
                 .ok()
                 .output()
                 .lines()
                 .toList()
                 .getLast();
         return Path.of(last.substring(0, last.indexOf(": ")));
+    }
+
+    static Result tryDist(Object... arguments) throws Exception {
+        Path checkout = ForeignPeers.checkout();
+        var environment = Map.of(
+                "checkout", checkout.toString(),
+                "dist", Core.dist().toString(),
+                "java_home", System.getProperty("java.home"));
+        return execute(
+                environment,
+                Stream.concat(Stream.of(checkout.resolve("scripts/dist")), Stream.of(arguments))
+                        .toArray());
     }
 
     /// Gives the user a Maven repository that shares this machine's downloads, and has nothing of Mycelium.

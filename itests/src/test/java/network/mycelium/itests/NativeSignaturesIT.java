@@ -54,7 +54,7 @@ class NativeSignaturesIT {
         }
     }
 
-    private static Path jar() throws IOException {
+    static Path jar() throws IOException {
         Path target = ForeignPeers.checkout().resolve("bundles/libp2p/native-signatures/target");
         try (var jars = Files.newDirectoryStream(target, "libp2p.native-signatures-*.jar")) {
             return jars.iterator().next();
