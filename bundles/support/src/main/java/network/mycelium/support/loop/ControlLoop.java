@@ -17,6 +17,9 @@ public final class ControlLoop implements AutoCloseable {
     /// The wait of a loop that has nothing to do until it is woken.
     public static final Duration UNTIL_WOKEN = Duration.ofDays(36_500);
 
+    /// The period of a loop that is woken by events, and checks only now and then for what no event reports.
+    public static final Duration RESTING = Duration.ofSeconds(30);
+
     /// One round of work.
     public interface Pass {
         void run() throws Exception;
@@ -33,6 +36,7 @@ public final class ControlLoop implements AutoCloseable {
     private LoopClock clock = LoopClock.SYSTEM;
     private long origin = clock.nanos();
     private boolean delayed;
+    private boolean aligned;
     private String lastFailure;
     private volatile long begun;
     private volatile Thread thread;
@@ -65,6 +69,14 @@ public final class ControlLoop implements AutoCloseable {
     /// Waits for one period, or one retry interval, before the first pass. By default that pass begins at once.
     public ControlLoop delayed() {
         delayed = true;
+        return this;
+    }
+
+    /// Ends each wait early, at the next multiple of its length on the wall clock. Loops whose periods divide each
+    /// other
+    /// then wake the process together, in all bundles. Choose periods that divide a minute.
+    public ControlLoop aligned() {
+        aligned = true;
         return this;
     }
 
@@ -158,12 +170,21 @@ public final class ControlLoop implements AutoCloseable {
         }
     }
 
+    private long shortened(long wait) {
+        return aligned && wait > 0 && wait < UNTIL_WOKEN.toNanos()
+                ? wait - Math.floorMod(clock.epochNanos(), wait)
+                : wait;
+    }
+
     private void await(long wait) {
-        long until = now() + wait;
+        // The wall clock is read first, so that an aligned wait never ends just before its multiple.
+        long length = shortened(wait);
+        // Requests for a later time then need not wake the thread.
+        due.accumulateAndGet(now() + length, Math::min);
         while (true) {
             // An interrupt that a pass left behind would end every wait at once.
             var _ = Thread.interrupted();
-            long left = Math.min(until, due.get()) - now();
+            long left = due.get() - now();
             if (closed || left <= 0) {
                 return;
             }

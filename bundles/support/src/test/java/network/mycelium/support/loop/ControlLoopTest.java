@@ -32,6 +32,11 @@ class ControlLoopTest {
         }
 
         @Override
+        public long epochNanos() {
+            return passed;
+        }
+
+        @Override
         public void park(long nanos) {
             assertThat(Thread.currentThread().isInterrupted()).isFalse();
             // Returns early, as a real one may.
@@ -198,5 +203,15 @@ class ControlLoopTest {
         early.cancel();
         early.join();
         assertThat(passes(early)).isEmpty();
+    }
+
+    @Test
+    void an_aligned_loop_wakes_at_multiples_of_its_period_however_long_a_pass_takes() throws Exception {
+        ControlLoop.Pass slow = () -> clock.passed += ofSeconds(3).toNanos();
+        ControlLoop.Pass woken = () -> loop.wakeAfter(ofSeconds(4));
+
+        assertThat(passes(ControlLoop.every("test", PERIOD, script(slow, woken, slow))
+                        .aligned()))
+                .containsExactly(0L, 10L, 14L, 20L);
     }
 }
