@@ -27,11 +27,13 @@ import network.mycelium.identity.provider.membership.NewNetwork;
 import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.identity.provider.membership.Ticket;
 import network.mycelium.identity.provider.membership.Tickets;
+import network.mycelium.identity.provider.presence.PresenceSettings;
 import network.mycelium.identity.provider.statements.MemberProofs;
 import network.mycelium.identity.provider.statements.StatementProof;
 import network.mycelium.identity.provider.view.CharterView;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.identity.provider.view.MemberView;
+import network.mycelium.libp2p.AddressManager;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
@@ -64,6 +66,7 @@ public final class IdentityProvider implements NetworkIdentity {
     private final MembershipLifecycle lifecycle;
     private final Enrollment enrollment;
     private final PendingJoin next;
+    private volatile AutoCloseable addresses = () -> {};
     private final ControlLoop joining = ControlLoop.every("join after a move", JOIN_RETRY, this::joinNext);
 
     // Only where validators vote in one order.
@@ -76,7 +79,7 @@ public final class IdentityProvider implements NetworkIdentity {
             policyOption = ReferencePolicyOption.GREEDY)
     volatile JoinRelay relay;
 
-    private volatile Timing timing = Timing.DEFAULT;
+    private volatile PresenceSettings settings = PresenceSettings.DEFAULT;
 
     @Activate
     public IdentityProvider(
@@ -107,7 +110,8 @@ public final class IdentityProvider implements NetworkIdentity {
             InstantSource clock,
             MemberRegistry registry) {
         var files = new NetworkDirectory(directory);
-        this.node = new NodeServices(host, pubSub, envelopes, sealing, clock, () -> timing, () -> engine, () -> relay);
+        this.node =
+                new NodeServices(host, pubSub, envelopes, sealing, clock, () -> settings, () -> engine, () -> relay);
         this.keys = keys;
         this.lifecycle = new MembershipLifecycle(files, node, registry);
         this.enrollment = new Enrollment(lifecycle, files, node);
@@ -130,10 +134,25 @@ public final class IdentityProvider implements NetworkIdentity {
     /// Timeouts change without a restart. The bounds apply also to values that bypass the settings files.
     @Modified
     void configure(MembershipConfig config) {
-        timing = Timing.of(
+        Timing timing = Timing.of(
                 Math.clamp(config.heartbeat_millis(), MembershipConfig.MIN_HEARTBEAT, MembershipConfig.MAX_HEARTBEAT),
                 Math.clamp(config.suspect_heartbeats(), Timing.MIN_HEARTBEATS, MembershipConfig.MAX_HEARTBEATS),
                 1000L * Math.clamp(config.dead_seconds(), MembershipConfig.MIN_DEAD, MembershipConfig.MAX_DEAD));
+        settings = new PresenceSettings(timing, config.power().equalsIgnoreCase(MembershipConfig.ECO));
+        current().ifPresent(membership -> membership.presence().reconfigure());
+    }
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    void setAddresses(AddressManager manager) {
+        // On another thread, because the manager holds its lock, and presence asks it for the addresses.
+        addresses = manager.listen(_ -> Thread.ofVirtual()
+                .name("addresses")
+                .start(() ->
+                        current().ifPresent(membership -> membership.presence().addressesChanged())));
+    }
+
+    void unsetAddresses(AddressManager manager) throws Exception {
+        addresses.close();
     }
 
     void resume() throws IOException {

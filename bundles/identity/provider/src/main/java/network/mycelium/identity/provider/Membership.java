@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
@@ -113,7 +114,7 @@ final class Membership implements AutoCloseable {
         var key = new NodeSigner(envelopes);
         var heads = new AuditHeads(audit, envelopes, directory.resolve("audit-heads"));
         this.documents = new NetworkDocuments(genesis, directory, key, clock, this::clocks);
-        this.presence = new SwimPresence(host, this::keys, envelopes, heads, directory, clock, node.timing());
+        this.presence = new SwimPresence(host, this::keys, envelopes, heads, directory, clock, node.settings());
         this.roster = new MemberRoster(documents, presence, self);
         var own = new OwnDocuments(directory.resolve("own"), clock.millis());
         var memory = new SignerFile(directory.resolve("signer"));
@@ -135,12 +136,13 @@ final class Membership implements AutoCloseable {
         this.invitations =
                 new Invitations(documents, tickets, certificates, sync, presence, audit, host, envelopes, clock);
         this.proof = new MembershipProof(envelopes, documents);
-        this.exchange = new StatementExchange(host, documents, sync::complete);
+        BooleanSupplier eco = () -> node.settings().get().eco();
+        this.exchange = new StatementExchange(host, documents, sync::complete, eco);
         this.check = new AuditCheck(host, audit, heads, this::member);
         this.decisions = new DecidedMembers(documents, signer, certificates);
         this.quorum = new QuorumDocuments(documents, signer, policy);
         this.renewal = new CertificateRenewal(documents, certificates, presence, audit, self, clock);
-        this.connections = new MemberConnections(host, roster::others, presence, files.issuer());
+        this.connections = new MemberConnections(host, roster::others, presence, files.issuer(), eco);
         this.contentKeys = new ContentKeys(
                 network.id(),
                 host,
@@ -219,6 +221,8 @@ final class Membership implements AutoCloseable {
     private void changed() {
         presence.membersChanged();
         renewal.changed();
+        connections.changed();
+        exchange.changed();
         host.connections().stream()
                 .map(Connection::peer)
                 .filter(documents::isFormer)

@@ -3,11 +3,13 @@ package network.mycelium.identity.provider;
 import network.mycelium.identity.core.swim.Timing;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
+import org.osgi.service.metatype.annotations.Option;
 
 /// Timeouts of failure detection: `config/network.mycelium.membership.conf` in the node home.
 @ObjectClassDefinition(name = "Membership")
 @interface MembershipConfig {
     String PID = "network.mycelium.membership";
+    String ECO = "eco";
     int MIN_HEARTBEAT = 500;
     int MAX_HEARTBEAT = 10_000;
     int MAX_HEARTBEATS = 60;
@@ -33,4 +35,10 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
             min = "" + MIN_DEAD,
             max = "" + MAX_DEAD)
     int dead_seconds() default 12;
+
+    @AttributeDefinition(
+            description =
+                    "With eco, the node sends and receives a third of the heartbeats, and failures take up to twice as long to detect",
+            options = {@Option(value = "normal"), @Option(value = ECO)})
+    String power() default "normal";
 }

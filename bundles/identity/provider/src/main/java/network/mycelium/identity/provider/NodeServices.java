@@ -4,7 +4,7 @@ import java.time.InstantSource;
 import java.util.function.Supplier;
 import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.QuorumEngine;
-import network.mycelium.identity.core.swim.Timing;
+import network.mycelium.identity.provider.presence.PresenceSettings;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PubSub;
@@ -20,6 +20,6 @@ record NodeServices(
         Envelopes envelopes,
         Sealing sealing,
         InstantSource clock,
-        Supplier<Timing> timing,
+        Supplier<PresenceSettings> settings,
         Supplier<QuorumEngine> engines,
         Supplier<JoinRelay> relays) {}

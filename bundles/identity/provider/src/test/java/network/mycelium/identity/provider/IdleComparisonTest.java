@@ -74,8 +74,10 @@ class IdleComparisonTest {
         try (var network = new MemoryNetwork(1, MemoryNetwork.Conditions.LOCAL)) {
             MemoryHost first = network.host(founder.self());
             MemoryHost second = network.host(Keys.envelopes(2).self());
-            first.handle(StatementExchange.PROTOCOL, new StatementExchange(first, one, compared::incrementAndGet));
-            var exchange = new StatementExchange(second, other, compared::incrementAndGet);
+            first.handle(
+                    StatementExchange.PROTOCOL,
+                    new StatementExchange(first, one, compared::incrementAndGet, () -> false));
+            var exchange = new StatementExchange(second, other, compared::incrementAndGet, () -> false);
             Connection connection = second.connect(first.id(), List.of());
             exchange.ask(first.id());
             await().until(() -> compared.get() == 2);

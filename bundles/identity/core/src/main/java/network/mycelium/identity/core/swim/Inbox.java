@@ -38,7 +38,7 @@ final class Inbox {
 
     void receive(Neighbour sender, Message message, long now) {
         switch (message) {
-            case Message.Beat(long sum) -> news.check(sender, sum);
+            case Message.Beat beat -> news.check(sender, beat.sum());
             case Message.News told -> take(told, sender, now);
             case Message.Want want -> news.give(want, sender);
             case Message.Ask(long place) -> answer(sender, place, now);
@@ -55,7 +55,7 @@ final class Inbox {
 
     private void answer(Neighbour asker, long place, long now) {
         if (place == self) {
-            output.send(asker.place, new Message.Beat(0));
+            output.send(asker.place, neighbours.beat(asker, 0));
         } else if (neighbours.hears(place, now)) {
             output.send(asker.place, new Message.Heard(place, now - neighbours.get(place).heard));
         }

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import network.mycelium.identity.core.swim.message.Message.Pace;
 
 /// A member with whom this node has a link, or should have one.
 final class Neighbour {
@@ -23,6 +24,11 @@ final class Neighbour {
     long asked;
     long nextBeat;
     long beats;
+
+    /// What its last heartbeat announced, and what this node's last one did.
+    Pace theirs = Pace.NORMAL;
+
+    Pace ours = Pace.NORMAL;
     /// Whether its sum was another one than this node's the last time.
     boolean differs;
     /// Signatures that it passed on and that are none: honest members check what they pass on.
@@ -35,6 +41,17 @@ final class Neighbour {
     Neighbour(long place, long now) {
         this.place = place;
         this.heard = now;
+    }
+
+    /// The interval of the heartbeats that it is sent. It must have been told of a longer one.
+    long beat(Timing timing) {
+        return timing.beat() * (theirs != Pace.NORMAL && ours != Pace.NORMAL ? Timing.ECO_BEAT : 1);
+    }
+
+    /// After how much silence it is missed.
+    long timeout(Timing timing) {
+        boolean eco = theirs == Pace.ACCEPTED || theirs == Pace.ECO && ours != Pace.NORMAL;
+        return timing.silence() * (eco ? Timing.ECO_SILENCE : 1);
     }
 
     void hear(long now) {

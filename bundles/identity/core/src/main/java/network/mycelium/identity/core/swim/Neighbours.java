@@ -11,6 +11,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Message;
+import network.mycelium.identity.core.swim.message.Message.Pace;
 import network.mycelium.identity.core.swim.message.RingPosition;
 
 /// With whom this node has links, whom it watches, and whom of these it misses.
@@ -34,6 +35,8 @@ final class Neighbours {
     private final Health health = new Health();
     private Set<Long> wanted = Set.of();
     private boolean stale = true;
+    private boolean eco;
+    private long phase;
 
     Neighbours(long self, Timing timing, Members members, Suspicions suspicions, Output output) {
         this.self = self;
@@ -45,6 +48,52 @@ final class Neighbours {
 
     void retime(Timing changed) {
         timing = changed;
+    }
+
+    /// @return whether that is a change
+    boolean savePower(boolean wanted, long now) {
+        boolean changed = eco != wanted;
+        eco = wanted;
+        if (changed) {
+            all.values().forEach(one -> one.nextBeat = now);
+        }
+        return changed;
+    }
+
+    void align(long ahead) {
+        phase = ahead;
+    }
+
+    /// The next heartbeat for a neighbour, which is thereby told this node's pace.
+    Message.Beat beat(Neighbour one, long sum) {
+        one.ours = pace(one);
+        return new Message.Beat(sum, one.ours);
+    }
+
+    boolean knowsPace(Neighbour one) {
+        return one.ours == pace(one);
+    }
+
+    private Pace pace(Neighbour one) {
+        return eco ? Pace.ECO : one.theirs == Pace.ECO ? Pace.ACCEPTED : Pace.NORMAL;
+    }
+
+    /// Schedules the next heartbeat for a multiple of the link's interval, so that all heartbeats share a wake-up.
+    void schedule(Neighbour one, int intervals, long now) {
+        long interval = intervals * one.beat(timing);
+        one.nextBeat = now + interval - Math.floorMod(now + phase, interval);
+    }
+
+    /// Takes the pace that a neighbour's heartbeat announces. A change is answered by a heartbeat.
+    ///
+    /// @return whether it is a change
+    boolean paced(Neighbour one, Pace pace, long now) {
+        boolean changed = one.theirs != pace;
+        one.theirs = pace;
+        if (changed) {
+            one.nextBeat = now;
+        }
+        return changed;
     }
 
     /// @return null if there is none
@@ -63,6 +112,8 @@ final class Neighbours {
         one.refused = false;
         one.heard = now;
         one.nextBeat = now;
+        one.theirs = Pace.NORMAL;
+        one.ours = Pace.NORMAL;
         return one;
     }
 
@@ -77,9 +128,11 @@ final class Neighbours {
     }
 
     /// By the members that are known now, if they are others than last time.
-    void choose(long now) {
+    ///
+    /// @return whether others are wanted now
+    boolean choose(long now) {
         if (!stale) {
-            return;
+            return false;
         }
         stale = false;
         List<Long> around = suspicions.watchers(self);
@@ -91,7 +144,9 @@ final class Neighbours {
         }
         all.values().removeIf(one -> !one.linked && !chosen.contains(one.place));
         all.values().forEach(one -> one.watched = around.contains(one.place));
+        boolean changed = !chosen.equals(wanted);
         wanted = chosen;
+        return changed;
     }
 
     /// By rendezvous hashing, where the weight of a pair is the same for both, so that most choose each other.
@@ -122,37 +177,68 @@ final class Neighbours {
         all.values().forEach(one -> one.excuse(millis));
     }
 
-    /// How long a silence means something: longer if this node has trouble itself, or if most are silent at once.
-    private long timeout(long now) {
+    /// By which factor timeouts are longer: if this node has trouble itself, or if most are silent at once.
+    private int tolerance(long now) {
         int watched = 0;
         int silent = 0;
         for (Neighbour one : all.values()) {
             if (one.watched) {
                 watched++;
-                silent += !one.refused && silence(one, now) >= asksAfter(timing.silence()) ? 1 : 0;
+                silent += !one.refused && silence(one, now) >= asksAfter(one) ? 1 : 0;
             }
         }
         boolean most = watched > 2 && silent * 2 > watched;
-        return timing.silence() * health.factor(now) * (most ? 2 : 1);
+        return health.factor(now) * (most ? 2 : 1);
     }
 
     private long silence(Neighbour one, long now) {
-        return one.silence(now, VOUCHED * timing.silence());
+        return one.silence(now, VOUCHED * one.timeout(timing));
     }
 
-    private static long asksAfter(long timeout) {
-        return timeout * 2 / 3;
+    private long asksAfter(Neighbour one) {
+        return one.timeout(timing) * 2 / 3;
+    }
+
+    /// Whether a member that this node watches is overdue.
+    boolean isAnyLate(long now) {
+        for (Neighbour one : all.values()) {
+            if (one.watched && now - one.heard >= asksAfter(one)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// When the next heartbeat is to be sent, a neighbour becomes overdue, or [#hearsAnybody] changes.
+    ///
+    /// @param again the time for what is overdue already
+    long due(long now, long again) {
+        long due = stale ? again : Long.MAX_VALUE;
+        long deaf = Long.MIN_VALUE;
+        for (Neighbour one : all.values()) {
+            if (one.linked) {
+                due = Math.min(due, one.nextBeat);
+            }
+            if (one.watched) {
+                long late = one.heard + asksAfter(one);
+                due = Math.min(due, one.refused || late <= now ? again : late);
+            }
+            if (one.met) {
+                deaf = Math.max(deaf, one.heard + 2 * one.timeout(timing));
+            }
+        }
+        return deaf > now ? Math.min(due, deaf) : due;
     }
 
     boolean hears(long place, long now) {
         Neighbour one = all.get(place);
-        return one != null && one.linked && now - one.heard < timing.silence();
+        return one != null && one.linked && now - one.heard < one.timeout(timing);
     }
 
     /// Also by a link that has just broken: the next one is on its way.
     boolean hearsAnybody(long now) {
         for (Neighbour one : all.values()) {
-            if (one.met && now - one.heard < 2 * timing.silence()) {
+            if (one.met && now - one.heard < 2 * one.timeout(timing)) {
                 return true;
             }
         }
@@ -161,16 +247,16 @@ final class Neighbours {
 
     /// Asks for those who are silent, and finds who is missed.
     List<Neighbour> look(long now) {
-        long timeout = timeout(now);
+        int tolerance = tolerance(now);
         List<Neighbour> missed = new ArrayList<>();
         for (Neighbour one : all.values()) {
             if (!one.watched) {
                 continue;
             }
             long silence = silence(one, now);
-            if (one.refused || silence >= timeout) {
+            if (one.refused || silence >= tolerance * one.timeout(timing)) {
                 missed.add(one);
-            } else if (silence >= asksAfter(timing.silence()) && now - one.asked >= ASK_AGAIN) {
+            } else if (silence >= asksAfter(one) && now - one.asked >= ASK_AGAIN) {
                 one.asked = now;
                 ask(one);
             }

@@ -44,6 +44,11 @@ final class News {
         return waiting;
     }
 
+    /// Whether a report was requested and has not arrived.
+    boolean lacksReports() {
+        return !reports.isEmpty();
+    }
+
     /// A member's word is new.
     void tellAll(long place, long from) {
         waiting = true;
@@ -174,7 +179,7 @@ final class News {
     }
 
     /// Sends pending updates, and heartbeats to the neighbours that have received nothing for a while.
-    void flush(long now, long beat) {
+    void flush(long now) {
         reports.late(now).forEach((source, places) -> {
             if (neighbours.get(source) != null && neighbours.get(source).linked) {
                 want(source, places, List.of());
@@ -191,12 +196,15 @@ final class News {
                         new Message.News(
                                 take(one.words, place -> members.get(place).map(Alive::withoutReport).stream()),
                                 take(one.doubts, this::suspicion)));
-                one.nextBeat = now + beat;
+                // Only a heartbeat announces the pace, so one that is due for that is not put off.
+                if (neighbours.knowsPace(one)) {
+                    neighbours.schedule(one, 1, now);
+                }
                 waiting |= !one.words.isEmpty() || !one.doubts.isEmpty();
             } else if (now >= one.nextBeat) {
                 boolean sums = !one.watched || one.beats++ % SUM_EVERY == 0;
-                output.send(one.place, new Message.Beat(sums ? members.sum() : 0));
-                one.nextBeat = now + (one.watched ? beat : SUM_EVERY * beat);
+                output.send(one.place, neighbours.beat(one, sums ? members.sum() : 0));
+                neighbours.schedule(one, one.watched ? 1 : SUM_EVERY, now);
             }
         }
     }

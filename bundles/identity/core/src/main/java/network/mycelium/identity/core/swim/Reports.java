@@ -58,6 +58,10 @@ final class Reports {
                         && Arrays.equals(known.signature(), alive.signature()));
     }
 
+    boolean isEmpty() {
+        return missing.isEmpty();
+    }
+
     void end(long place) {
         missing.remove(place);
     }

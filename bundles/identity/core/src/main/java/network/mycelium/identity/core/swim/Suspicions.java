@@ -156,6 +156,20 @@ final class Suspicions {
         return deaths > before;
     }
 
+    /// When time alone changes a case next.
+    ///
+    /// @param again the time for a member that is missed and yet counts as alive, because it may still be heard
+    long due(long again) {
+        long due = Long.MAX_VALUE;
+        for (Case one : cases.values()) {
+            due = Math.min(due, one.believed == MemberState.ALIVE ? again : due);
+            due = Math.min(due, one.dead ? due : one.deadAt(timing));
+            due = Math.min(due, one.agreed && !one.released && !one.dead ? one.since + timing.release() : due);
+            due = Math.min(due, one.own && !one.open ? one.since + timing.alone() : due);
+        }
+        return due;
+    }
+
     /// Those that this node misses and too few others for it to be agreed, after some time: all are to know.
     List<Case> unsettled(long now) {
         if (cases.isEmpty()) {

@@ -17,8 +17,11 @@ public final class Swim {
     /// Longer than a garbage collection, and shorter than any timeout.
     private static final long LATE = 1000;
 
-    /// How often it is looked who is silent, if there is nothing to tell.
+    /// How often it is looked who is silent, while somebody is.
     private static final long LOOK = 400;
+
+    /// The longest time between two ticks.
+    private static final long REST = 15_000;
 
     private final long self;
     private Timing timing;
@@ -31,8 +34,9 @@ public final class Swim {
     private final Intake intake;
     private final Inbox inbox;
     private long lastTick;
-    private long lookAt;
+    private long due;
     private boolean alone = true;
+    private boolean late;
 
     /// @param run higher than that of each start of this node before
     /// @param report what this node tells of itself at first
@@ -41,6 +45,7 @@ public final class Swim {
         this.timing = timing;
         this.output = output;
         this.lastTick = now;
+        this.due = now;
         this.suspicions = new Suspicions(self, timing, members, signatures);
         this.neighbours = new Neighbours(self, timing, members, suspicions, output);
         this.news = new News(self, members, suspicions, neighbours, output);
@@ -55,13 +60,31 @@ public final class Swim {
     /// @throws IllegalArgumentException if it is longer than [#MAX_REPORT]
     public void report(byte[] changed, long now) {
         own.change(changed, now);
+        hurry(now);
     }
 
     /// Uses other timeouts from now on, also for members that are already suspected.
-    public void retime(Timing changed) {
+    public void retime(Timing changed, long now) {
+        if (!changed.equals(timing)) {
+            hurry(now);
+        }
         timing = changed;
         suspicions.retime(changed);
         neighbours.retime(changed);
+    }
+
+    /// Requests heartbeats at a longer interval from all neighbours, or returns to the normal one.
+    public void savePower(boolean eco, long now) {
+        if (neighbours.savePower(eco, now)) {
+            hurry(now);
+        }
+    }
+
+    /// Sends heartbeats when another clock is at a multiple of their interval.
+    ///
+    /// @param ahead by how much that clock is ahead of the one that this class is given
+    public void align(long ahead) {
+        neighbours.align(ahead);
     }
 
     /// Words of a member up to this one are no news: it said them before this node started.
@@ -70,10 +93,11 @@ public final class Swim {
     }
 
     /// Restores a member's last word, which was verified before this node started, so that it is passed on again.
-    public void restore(Alive word) {
+    public void restore(Alive word, long now) {
         if (members.get(word.place()).isEmpty()) {
             members.put(word);
             neighbours.chooseAgain();
+            hurry(now);
         }
     }
 
@@ -81,7 +105,7 @@ public final class Swim {
     public void linked(long place, long now) {
         awake(now);
         Neighbour one = neighbours.link(place, now);
-        lookAt = now;
+        hurry(now);
         one.words.add(self);
         if (suspicions.get(place).isPresent()) {
             one.doubts.add(place);
@@ -92,41 +116,46 @@ public final class Swim {
     }
 
     /// The link broke.
-    public void unlinked(long place) {
+    public void unlinked(long place, long now) {
         Neighbour one = neighbours.get(place);
         if (one != null) {
             one.linked = false;
             neighbours.chooseAgain();
+            hurry(now);
         }
     }
 
     /// The link broke, and where the member was nobody takes connections any more.
-    public void refused(long place) {
+    public void refused(long place, long now) {
         Neighbour one = neighbours.get(place);
         if (one != null && !one.linked) {
             one.refused = true;
+            hurry(now);
         }
     }
 
     /// It belongs to the network now.
     public void admitted(long place, long now) {
         inbox.admitted(place, now);
+        hurry(now);
     }
 
     /// It belongs to the network no more. This node keeps its own word, which counts again after a renewal.
-    public void forget(long place) {
+    public void forget(long place, long now) {
         if (place != self && members.get(place).isPresent()) {
             suspicions.end(place);
             members.remove(place);
             neighbours.chooseAgain();
             output.changed(place);
+            hurry(now);
         }
     }
 
     /// Words that are known to be genuine, from before.
-    void know(List<Alive> words) {
+    void know(List<Alive> words, long now) {
         members.putAll(words);
         neighbours.chooseAgain();
+        hurry(now);
     }
 
     /// What a member says with whom there is a link.
@@ -137,23 +166,38 @@ public final class Swim {
             return;
         }
         sender.hear(now);
-        suspicions.get(from).filter(one -> one.own).ifPresent(one -> {
-            one.own = false;
+        Optional<Case> missed = suspicions.get(from);
+        if (missed.isPresent() && missed.get().own) {
+            missed.get().own = false;
             sender.doubts.add(from);
-            lookAt = now;
-        });
+        }
+        boolean routine = message instanceof Message.Beat beat && !neighbours.paced(sender, beat.pace(), now);
         inbox.receive(sender, message, now);
+        if (!routine || alone || missed.isPresent()) {
+            hurry(now);
+        }
     }
 
-    /// Lets time pass: to be called every [Timing#tick()].
+    /// When [#tick] has to be called next. Every other call that changes anything may make it sooner.
+    public long due() {
+        return due;
+    }
+
+    /// Waits half a tick, so that what happens together is told together.
+    private void hurry(long now) {
+        due = Math.min(due, Math.max(now + timing.tick() / 2, lastTick + timing.tick()));
+    }
+
+    /// Lets time pass: to be called at [#due()]. An earlier call does nothing.
     public void tick(long now) {
-        awake(now);
-        lastTick = now;
-        if (now < lookAt && !own.isDue(now) && !news.isWaiting()) {
+        if (now < due) {
             return;
         }
-        lookAt = now + LOOK;
-        neighbours.choose(now);
+        awake(now);
+        lastTick = now;
+        if (neighbours.choose(now)) {
+            output.changed(self);
+        }
         own.tick(now);
         for (Neighbour missed : neighbours.look(now)) {
             members.get(missed.place)
@@ -164,14 +208,29 @@ public final class Swim {
             neighbours.chooseAgain();
         }
         suspicions.unsettled(now).forEach(news::open);
-        news.flush(now, timing.beat());
+        news.flush(now);
         tellChanges(now);
+        due = Math.max(now + 1, next(now));
+    }
+
+    private long next(long now) {
+        if (news.isWaiting() || own.isWaiting()) {
+            return now + timing.tick();
+        }
+        long again = now + LOOK;
+        return Math.min(
+                news.lacksReports() ? again : now + REST, Math.min(suspicions.due(again), neighbours.due(now, again)));
     }
 
     private void tellChanges(long now) {
         boolean hears = neighbours.hearsAnybody(now);
         if (hears == alone) {
             alone = !hears;
+            output.changed(self);
+        }
+        if (late != neighbours.isAnyLate(now)) {
+            // So that those who count the silence of a member can see when it began.
+            late = !late;
             output.changed(self);
         }
         for (Case one : suspicions.all()) {
@@ -185,12 +244,12 @@ public final class Swim {
 
     /// After a pause, this node does not count the silence against other members.
     private void awake(long now) {
-        long late = now - lastTick - timing.tick();
-        if (late >= LATE) {
-            lastTick = now;
+        long overdue = now - due;
+        if (overdue >= Math.min(LATE, timing.silence() / 3)) {
+            due = now;
             neighbours.distrust(now);
-            neighbours.excuse(late);
-            suspicions.excuse(late);
+            neighbours.excuse(overdue);
+            suspicions.excuse(overdue);
         }
     }
 

@@ -2,7 +2,7 @@ package network.mycelium.identity.core.swim;
 
 /// All times in milliseconds.
 ///
-/// @param tick how often [Swim#tick] is called
+/// @param tick how often [Swim#tick] is due while anything is unsettled
 /// @param beat the interval between two heartbeats to a watcher
 /// @param silence after which a member is missed
 /// @param alone how long its watchers keep to themselves that too few of them miss it
@@ -13,6 +13,12 @@ public record Timing(long tick, long beat, long silence, long alone, long releas
     private static final long TICK = 100;
     /// A member is probed after two thirds of the silence, and a heartbeat must be overdue by then.
     public static final int MIN_HEARTBEATS = 3;
+
+    /// By this factor the heartbeats of an eco link are further apart.
+    static final int ECO_BEAT = 3;
+
+    /// By this factor a member may be silent for longer on an eco link.
+    static final int ECO_SILENCE = 2;
 
     public static final Timing DEFAULT = of(1000, 3, 12_000);
 

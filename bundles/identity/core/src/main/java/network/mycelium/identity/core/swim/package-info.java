@@ -4,6 +4,8 @@
 /// The protocol:
 /// 1. Members stand on a ring, by a hash of their ids. The five before and the five after one watch it, and it them.
 /// 2. A watcher keeps a link. Each side sends one heartbeat a second; every message counts as one.
+///    If one side saves power and the other accepts it, heartbeats are three times as far apart, and the times of
+///    steps 3 and 4 double.
 /// 3. After two seconds of silence a watcher asks the member, and three others who watch it and are linked here.
 /// 4. After three, or when the link broke and a dial is refused, it signs that it misses the member's last word.
 /// 5. Watchers gather these confirmations among themselves. When most agree, all members are told: it is suspected.

@@ -37,7 +37,7 @@ class NewsTest {
                 assertThat(news.complete(word, from, 0)).isEmpty();
             }
         }
-        news.flush(2000, 1000);
+        news.flush(2000);
         assertThat(wanted).containsExactly(Message.MAX_NEWS, 5);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.Codec;
@@ -55,7 +56,7 @@ final class SwimNetwork {
         List<Alive> words = nodes.stream()
                 .map(node -> node.swim.member(node.place).orElseThrow())
                 .toList();
-        nodes.forEach(node -> node.swim.know(words));
+        nodes.forEach(node -> node.swim.know(words, simulation.nowMillis()));
         nodes.forEach(node -> node.swim.tick(simulation.nowMillis()));
         for (Node node : nodes) {
             for (long other : node.swim.wanted()) {
@@ -72,11 +73,18 @@ final class SwimNetwork {
         final Set<Long> expelled = new HashSet<>();
         Swim swim;
         boolean running;
+        long ticks;
+
+        /// Whether it is of a version that knows no pace.
+        boolean earlier;
         /// Whose message it heard last.
         Node sender = this;
 
         private long run;
         private long pausedUntil;
+
+        /// The deadline for which a tick is scheduled.
+        private long timer;
 
         private Node(int number) {
             this.number = number;
@@ -88,17 +96,33 @@ final class SwimNetwork {
             run++;
             swim = new Swim(place, run, new byte[] {1}, Timing.DEFAULT, this, this, simulation.nowMillis());
             long started = run;
-            long tick = Timing.DEFAULT.tick() * 1000;
-            simulation.after(simulation.random().nextLong(tick), new Runnable() {
-                @Override
-                public void run() {
-                    if (running && started == Node.this.run) {
-                        work(() -> swim.tick(simulation.nowMillis()));
-                        simulation.after(Math.max(tick, pausedUntil - simulation.nowMicros()), this);
-                    }
-                }
-            });
+            timer = Long.MAX_VALUE;
+            swim.align(simulation.random().nextLong(60_000));
+            arm();
             keepLinks(started);
+        }
+
+        /// Ticks only at the deadline that the core names, as a node does.
+        private void arm() {
+            long due = swim.due();
+            if (due < timer) {
+                timer = due;
+                long started = run;
+                simulation.after(
+                        Math.max(0, due * 1000 - simulation.nowMicros()),
+                        () -> work(() -> {
+                            if (started == run && timer == due) {
+                                timer = Long.MAX_VALUE;
+                                ticks++;
+                                swim.tick(simulation.nowMillis());
+                            }
+                        }));
+            }
+        }
+
+        /// Hands an event to the core from outside.
+        void apply(ObjLongConsumer<Swim> event) {
+            work(() -> event.accept(swim, simulation.nowMillis()));
         }
 
         private void keepLinks(long started) {
@@ -128,6 +152,7 @@ final class SwimNetwork {
                 simulation.after(wait, () -> work(action));
             } else if (running) {
                 action.run();
+                arm();
             }
         }
 
@@ -143,7 +168,7 @@ final class SwimNetwork {
             if (running && other.running) {
                 link(other);
             } else {
-                work(() -> swim.refused(other.place));
+                work(() -> swim.refused(other.place, simulation.nowMillis()));
             }
         }
 
@@ -162,7 +187,7 @@ final class SwimNetwork {
                 linked.remove(other);
                 other.linked.remove(this);
                 links.send(number, other.number, 0, () -> {
-                    other.work(() -> other.swim.unlinked(place));
+                    other.work(() -> other.swim.unlinked(place, simulation.nowMillis()));
                     other.dial(this);
                 });
             }
@@ -179,7 +204,10 @@ final class SwimNetwork {
                 if (other.running && other.run == started) {
                     other.work(() -> {
                         other.sender = this;
-                        other.swim.receive(place, message, simulation.nowMillis());
+                        Message read = other.earlier && message instanceof Message.Beat beat
+                                ? new Message.Beat(beat.sum())
+                                : message;
+                        other.swim.receive(place, read, simulation.nowMillis());
                     });
                 }
             });

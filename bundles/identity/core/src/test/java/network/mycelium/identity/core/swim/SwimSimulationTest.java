@@ -60,7 +60,7 @@ class SwimSimulationTest {
             }
         };
         long said = network.simulation.nowMillis();
-        author.swim.report(report, said);
+        author.apply((swim, now) -> swim.report(report, now));
         network.simulation.run(Duration.ofSeconds(10));
         List<Long> times = heard.values().stream().sorted().toList();
         assertThat(times).hasSize(999);

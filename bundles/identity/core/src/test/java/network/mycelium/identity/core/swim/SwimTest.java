@@ -54,7 +54,7 @@ class SwimTest {
     }
 
     private void tell(Node from, Node to, List<Alive> alive, List<Suspicion> suspected) {
-        to.swim.receive(from.place, new Message.News(alive, suspected), simulation.nowMillis());
+        to.apply((swim, now) -> swim.receive(from.place, new Message.News(alive, suspected), now));
     }
 
     private static MemberState worst(SwimNetwork network, Node of) {
@@ -81,7 +81,7 @@ class SwimTest {
     @Test
     void changed_timeouts_apply_to_members_that_already_run() {
         SwimNetwork network = friends(5);
-        network.nodes.forEach(node -> node.swim.retime(Timing.of(2000, 5, 2000)));
+        network.nodes.forEach(node -> node.apply((swim, now) -> swim.retime(Timing.of(2000, 5, 2000), now)));
         Node frozen = network.nodes.get(2);
         pass(30);
         assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
@@ -268,7 +268,7 @@ class SwimTest {
         Node listener = network.nodes.get(0);
         Node late = network.nodes.get(1);
         listener.expelled.add(late.place);
-        listener.swim.forget(late.place);
+        listener.apply((swim, now) -> swim.forget(late.place, now));
         assertThat(listener.sees(late)).isEqualTo(MemberState.DEAD);
         Node friend = network.nodes.get(2);
         Alive word = word(late, new Version(4, 1), new byte[] {4});
@@ -277,7 +277,7 @@ class SwimTest {
         assertThat(listener.swim.member(late.place)).isEmpty();
 
         listener.expelled.clear();
-        listener.swim.admitted(late.place, simulation.nowMillis());
+        listener.apply((swim, now) -> swim.admitted(late.place, now));
         assertThat(listener.swim.member(late.place))
                 .as("no stranger's report is kept")
                 .isEmpty();
@@ -292,7 +292,7 @@ class SwimTest {
         Node forgetful = network.nodes.get(0);
         Alive before = word(forgetful, new Version(50, 3), new byte[] {5});
         tell(network.nodes.get(1), network.nodes.get(2), List.of(before), List.of());
-        forgetful.swim.report(new byte[] {6}, simulation.nowMillis());
+        forgetful.apply((swim, now) -> swim.report(new byte[] {6}, now));
         pass(15);
         for (Node node : network.nodes) {
             assertThat(node.swim.member(forgetful.place).flatMap(Alive::report).orElseThrow())

@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
@@ -45,14 +46,17 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     /// Comparisons that others begin, one at a time for each: a message of one is held in memory whole.
     static final int AT_ONCE = 4;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration PERIOD = Duration.ofSeconds(5);
+
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 
     private final Host host;
     private final NetworkDocuments documents;
     private final Runnable compared;
-    private final ControlLoop loop =
-            ControlLoop.every("statements", PERIOD, this::compareWithAny).delayed();
+    private final ControlLoop loop = ControlLoop.adaptive("statements", SyncSchedule.ACTIVE, this::compareWithAny)
+            .delayed()
+            .aligned();
+    private final SyncSchedule schedule = new SyncSchedule();
+    private final BooleanSupplier eco;
     /// Peers that are being compared with because they know more.
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
 
@@ -65,7 +69,9 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private final Semaphore turns = new Semaphore(AT_ONCE);
 
     /// @param compared called after each comparison that came to its end
-    public StatementExchange(Host host, NetworkDocuments documents, Runnable compared) {
+    /// @param eco whether this node saves power
+    public StatementExchange(Host host, NetworkDocuments documents, Runnable compared, BooleanSupplier eco) {
+        this.eco = eco;
         this.host = host;
         this.documents = documents;
         this.compared = compared;
@@ -77,9 +83,16 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
         return this;
     }
 
+    /// The documents have changed, and gossip may have missed a neighbour.
+    public void changed() {
+        schedule.unsettle();
+        loop.wakeAfter(SyncSchedule.ACTIVE);
+    }
+
     /// The one who dialled asks.
     @Override
     public void connected(Connection connection) {
+        changed();
         if (connection.outbound()) {
             Thread.ofVirtual().name("statements " + connection.peer()).start(() -> compare(connection));
         }
@@ -107,11 +120,12 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
                         }));
     }
 
-    private void compareWithAny() {
+    private Duration compareWithAny() {
         List<Connection> open = host.connections();
         if (!open.isEmpty()) {
             compare(open.get(ThreadLocalRandom.current().nextInt(open.size())));
         }
+        return schedule.next(eco.getAsBoolean());
     }
 
     private static Comparison read(Stream stream, int limit) throws IOException {
@@ -127,13 +141,17 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
             stream.timeout(TIMEOUT);
             boolean synced = switch (common(stream, true)) {
                 case NOTHING -> false;
-                case CHARTERS -> exchange(stream);
+                case CHARTERS -> {
+                    changed();
+                    yield exchange(stream);
+                }
                 case ALL_DOCUMENTS -> true;
             };
             if (synced) {
                 compared.run();
             }
         } catch (IOException | IllegalArgumentException e) {
+            changed();
             LOG.log(Level.DEBUG, "the sync of statements with {0} failed: {1}", connection.peer(), e.getMessage());
         }
     }

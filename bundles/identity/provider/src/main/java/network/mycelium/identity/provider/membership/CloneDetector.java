@@ -5,8 +5,10 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -73,7 +75,10 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
     private final Envelopes envelopes;
     private final UUID instance = UUID.randomUUID();
     private final Map<PeerId, Finding> findings = new ConcurrentHashMap<>();
-    private final ControlLoop loop = ControlLoop.every("clones", PERIOD, this::comparePeers);
+    /// Pairs of connections that lead to one process, which cannot change. Used by the loop only.
+    private final Set<List<Connection>> same = new HashSet<>();
+
+    private final ControlLoop loop = ControlLoop.adaptive("clones", PERIOD, this::comparePeers);
 
     public CloneDetector(Host host, Envelopes envelopes) {
         this.host = host;
@@ -97,18 +102,34 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
         loop.wake();
     }
 
-    private void comparePeers() {
-        host.connections().stream()
-                .collect(Collectors.groupingBy(Connection::peer))
-                .values()
-                .forEach(this::compareAll);
+    @Override
+    public void disconnected(Connection connection) {
+        // Its neighbours in the list form a new pair.
+        loop.wakeSpaced(PERIOD);
+    }
+
+    private Duration comparePeers() {
+        List<Connection> all = host.connections();
+        same.removeIf(pair -> !all.containsAll(pair));
+        boolean settled = true;
+        for (List<Connection> ofPeer :
+                all.stream().collect(Collectors.groupingBy(Connection::peer)).values()) {
+            settled &= compareAll(ofPeer);
+        }
+        return settled ? ControlLoop.UNTIL_WOKEN : PERIOD;
     }
 
     /// Two connections are also normal: both sides dialled at once, or one is left over from before a restart.
-    private void compareAll(List<Connection> ofPeer) {
+    ///
+    /// @return whether all lead to one process
+    private boolean compareAll(List<Connection> ofPeer) {
+        boolean settled = true;
         for (int i = 1; i < Math.min(ofPeer.size(), MAX_CONNECTIONS) && !loop.isClosed(); i++) {
+            List<Connection> pair = List.of(ofPeer.get(i - 1), ofPeer.get(i));
             try {
-                compare(ofPeer.get(i - 1), ofPeer.get(i));
+                if (!same.contains(pair) && isSame(pair.getFirst(), pair.getLast())) {
+                    same.add(pair);
+                }
             } catch (IOException | IllegalArgumentException e) {
                 LOG.log(
                         Level.DEBUG,
@@ -116,16 +137,19 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
                         ofPeer.get(i).peer(),
                         e.getMessage());
             }
+            settled &= same.contains(pair);
         }
+        return settled;
     }
 
-    private void compare(Connection one, Connection other) throws IOException {
+    private boolean isSame(Connection one, Connection other) throws IOException {
         byte[] second = ask(other, ask(one, new byte[0], other), one);
         Instances both = open(one.peer(), second);
         if (!both.own.equals(both.shown)) {
             ask(other, ask(one, second, other), one);
             found(one.peer(), List.of(one.remote(), other.remote()));
         }
+        return both.own.equals(both.shown);
     }
 
     private static byte[] ask(Connection connection, byte[] envelope, Connection other) throws IOException {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +38,9 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     private static final int AT_ONCE = 3;
     private static final Duration SILENCE = Duration.ofSeconds(3);
     private static final Duration PERIOD = Duration.ofSeconds(2);
+    /// While only dead members are missing, a node that saves power dials them at this period.
+    private static final Duration ECO_PERIOD = Duration.ofSeconds(6);
+
     private static final String TAG = "presence";
     private static final int WEIGHT = 100;
 
@@ -47,13 +51,20 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     /// Silent ones that are asked whether they live.
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
     private final Set<PeerId> dialled = ConcurrentHashMap.newKeySet();
-    private final ControlLoop loop = ControlLoop.every("members", PERIOD, this::look);
+    private final ControlLoop loop = ControlLoop.adaptive("members", PERIOD, this::look);
+    private final BooleanSupplier eco;
     private Set<PeerId> kept = Set.of();
 
     /// @param members who may be connected to, without this node
     /// @param hints where some of them were once
+    /// @param eco whether this node saves power
     public MemberConnections(
-            Host host, Supplier<List<Member>> members, SwimPresence presence, Map<PeerId, List<Multiaddr>> hints) {
+            Host host,
+            Supplier<List<Member>> members,
+            SwimPresence presence,
+            Map<PeerId, List<Multiaddr>> hints,
+            BooleanSupplier eco) {
+        this.eco = eco;
         this.hints = hints;
         this.host = host;
         this.members = members;
@@ -61,20 +72,46 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     }
 
     public MemberConnections start() {
+        // The presence ends with this object, so the listener is not removed.
+        var _ = presence.listen(this::changed);
         loop.start();
         return this;
     }
 
-    private void look() {
+    /// The members, their states or the connections have changed.
+    public void changed() {
+        loop.wakeSpaced(PERIOD);
+    }
+
+    @Override
+    public void connected(Connection connection) {
+        changed();
+    }
+
+    private Duration look() {
         Set<PeerId> living = living();
         dropSilent(living);
         Set<PeerId> wanted = presence.wanted();
         keep(wanted);
-        missing(wanted, living).forEach(this::connect);
+        List<Member> others = members.get();
+        missing(others, wanted, living).forEach(this::connect);
+        Set<PeerId> connected =
+                host.connections().stream().map(Connection::peer).collect(Collectors.toSet());
+        long reachable =
+                others.stream().filter(member -> living.contains(member.peer())).count();
+        if (!connected.containsAll(wanted)
+                || !living.containsAll(connected)
+                || connected.size() < Math.min(ENOUGH, reachable)) {
+            return PERIOD;
+        }
+        if (reachable < others.size()) {
+            return eco.getAsBoolean() ? ECO_PERIOD : PERIOD;
+        }
+        return ControlLoop.RESTING;
     }
 
-    private List<Member> missing(Set<PeerId> wanted, Set<PeerId> living) {
-        List<Member> missing = new ArrayList<>(members.get());
+    private List<Member> missing(List<Member> others, Set<PeerId> wanted, Set<PeerId> living) {
+        List<Member> missing = new ArrayList<>(others);
         int enough = Math.min(ENOUGH, missing.size());
         missing.removeIf(member -> host.connection(member.peer()).isPresent());
         var random = ThreadLocalRandom.current();
@@ -144,6 +181,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     /// A live member accepts a new connection at once. A member that refuses it is suspected at once.
     @Override
     public void disconnected(Connection connection) {
+        changed();
         PeerId peer = connection.peer();
         if (!loop.isClosed() && host.connection(peer).isEmpty()) {
             Thread.ofVirtual().name("again " + peer).start(() -> {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Queue;
+import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
 
@@ -16,6 +17,7 @@ final class Link implements AutoCloseable {
     private final Queue<byte[]> waiting = new ArrayDeque<>();
     private int bytes;
     private boolean closed;
+    private Thread writer;
     /// The last head of this node's audit log that was told here.
     private byte[] head = {};
 
@@ -33,7 +35,7 @@ final class Link implements AutoCloseable {
         }
         bytes += message.length;
         waiting.add(message);
-        notifyAll();
+        LockSupport.unpark(writer);
     }
 
     /// @return whether it was told another one before
@@ -50,20 +52,31 @@ final class Link implements AutoCloseable {
         }
     }
 
-    private synchronized byte[] take() throws InterruptedException {
-        while (waiting.isEmpty() && !closed) {
-            wait();
+    /// Parks, because a virtual thread that waits on a monitor is resumed through one more thread.
+    private byte[] take() throws InterruptedException {
+        while (true) {
+            synchronized (this) {
+                writer = Thread.currentThread();
+                if (closed) {
+                    return null;
+                }
+                if (!waiting.isEmpty()) {
+                    bytes -= waiting.element().length;
+                    return waiting.remove();
+                }
+            }
+            LockSupport.park(this);
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
         }
-        byte[] next = closed ? null : waiting.remove();
-        bytes -= next == null ? 0 : next.length;
-        return next;
     }
 
     @Override
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            notifyAll();
+            LockSupport.unpark(writer);
             // It may have to wait for the peer, and nobody here may.
             Thread.ofVirtual().name("presence end").start(stream::reset);
         }

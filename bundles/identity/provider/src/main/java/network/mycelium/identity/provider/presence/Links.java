@@ -24,6 +24,9 @@ final class Links implements AutoCloseable {
         void linked(PeerId peer);
 
         void unlinked(PeerId peer);
+
+        /// A link could not be opened.
+        void failed(PeerId peer);
     }
 
     private final String protocol;
@@ -61,6 +64,8 @@ final class Links implements AutoCloseable {
         } finally {
             if (remove(peer)) {
                 listener.unlinked(peer);
+            } else {
+                listener.failed(peer);
             }
         }
     }

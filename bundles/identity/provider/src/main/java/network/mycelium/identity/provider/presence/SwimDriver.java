@@ -3,10 +3,12 @@ package network.mycelium.identity.provider.presence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import network.mycelium.identity.core.swim.MemberState;
 import network.mycelium.identity.core.swim.Output;
@@ -20,10 +22,14 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.support.loop.ControlLoop;
 
-/// Gives [Swim] its clock, its streams and its disk. One thread at a time works on it: its own every tick, and those of
+/// Gives [Swim] its clock, its streams and its disk. One thread at a time works on it: its own at each deadline, and
+/// those of
 /// the streams on which other members speak. Nobody waits for a peer while it holds the lock.
 final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
-    private static final Duration LOOK = Duration.ofSeconds(1);
+    /// How often links and addresses are checked: soon after a link ended, and otherwise.
+    private static final Duration RELINK = Duration.ofSeconds(1);
+
+    private static final Duration LOOK = Duration.ofSeconds(15);
     private static final Duration SAVE = Duration.ofMinutes(10);
 
     /// A question to the core.
@@ -31,21 +37,28 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         T ask(Swim swim, long now);
     }
 
+    private final Instant started = Instant.now();
+    private final long origin = started.toEpochMilli();
+    private final long originNanos = System.nanoTime() - started.getNano() % 1_000_000;
     private final Host host;
     private final AuditHeads heads;
     private final Roster roster;
     private final SwimStreams streams;
     private final MemberTombstones memberTombstones;
     private final Supplier<byte[]> telling;
-    private final Supplier<Timing> timing;
+    private final Supplier<PresenceSettings> settings;
     private final Runnable listener;
     /// Guarded by itself, as is what was told last.
     private final Swim swim;
 
     private byte[] told;
     private final ControlLoop loop;
-    private long nextLook = System.nanoTime();
-    private long nextSave = nextLook + SAVE.toNanos();
+    private long looked = System.nanoTime() - LOOK.toNanos();
+    private long nextSave = System.nanoTime() + SAVE.toNanos();
+
+    /// Whether a link ended, or failed to open, since they were last checked.
+    private volatile boolean unlinked;
+
     private volatile boolean changed;
 
     /// @param directory stores which members were dead
@@ -57,14 +70,14 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             AuditHeads heads,
             Path directory,
             InstantSource clock,
-            Supplier<Timing> timing,
+            Supplier<PresenceSettings> settings,
             Supplier<byte[]> telling,
             Runnable listener)
             throws IOException {
         this.host = host;
         this.heads = heads;
         this.roster = roster;
-        this.timing = timing;
+        this.settings = settings;
         this.telling = telling;
         this.listener = listener;
         this.told = telling.get();
@@ -74,12 +87,12 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
                 RingPosition.of(host.id()),
                 memberTombstones.nextRun(clock.millis()),
                 told,
-                timing.get(),
+                settings.get().timing(),
                 roster,
                 this,
                 now());
         memberTombstones.all().forEach((peer, version) -> swim.remember(RingPosition.of(peer), version));
-        this.loop = ControlLoop.adaptive("presence", tick(), this::step);
+        this.loop = ControlLoop.adaptive("presence", Duration.ofMillis(Timing.DEFAULT.tick()), this::step);
     }
 
     void start() {
@@ -90,8 +103,9 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         return streams;
     }
 
-    private static long now() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    /// Monotonic milliseconds, which began as those of the wall clock.
+    private long now() {
+        return origin + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - originNanos);
     }
 
     <T> T ask(Question<T> question) {
@@ -100,37 +114,51 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         }
     }
 
+    /// Hands an event to the core, and wakes the loop if its deadline is sooner now.
+    private void apply(ObjLongConsumer<Swim> event) {
+        synchronized (swim) {
+            long now = now();
+            long due = swim.due();
+            event.accept(swim, now);
+            if (swim.due() < due) {
+                loop.wakeAfter(Duration.ofMillis(swim.due() - now));
+            }
+        }
+    }
+
+    /// Applies changed settings.
+    void reconfigure() {
+        loop.wake();
+    }
+
     @Override
     public void linked(PeerId peer) {
-        synchronized (swim) {
-            swim.linked(RingPosition.of(peer), now());
-        }
+        apply((core, now) -> core.linked(RingPosition.of(peer), now));
     }
 
     @Override
     public void unlinked(PeerId peer) {
-        synchronized (swim) {
-            swim.unlinked(RingPosition.of(peer));
-        }
+        apply((core, now) -> core.unlinked(RingPosition.of(peer), now));
+        failed(peer);
+    }
+
+    @Override
+    public void failed(PeerId peer) {
+        unlinked = true;
+        loop.wakeAfter(RELINK);
     }
 
     @Override
     public void received(PeerId from, Message message) {
-        synchronized (swim) {
-            swim.receive(RingPosition.of(from), message, now());
-        }
+        apply((core, now) -> core.receive(RingPosition.of(from), message, now));
     }
 
     void restore(Alive word) {
-        synchronized (swim) {
-            swim.restore(word);
-        }
+        apply((core, now) -> core.restore(word, now));
     }
 
     void refused(PeerId peer) {
-        synchronized (swim) {
-            swim.refused(RingPosition.of(peer));
-        }
+        apply((core, now) -> core.refused(RingPosition.of(peer), now));
     }
 
     @Override
@@ -148,43 +176,49 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
 
     /// Somebody joined, left, or has another key now.
     void membersChanged() {
-        synchronized (swim) {
+        apply((core, now) -> {
             Map<Long, PeerId> before = roster.places();
             roster.refresh();
-            Map<Long, PeerId> now = roster.places();
-            now.keySet().stream()
+            Map<Long, PeerId> after = roster.places();
+            after.keySet().stream()
                     .filter(place -> !before.containsKey(place))
-                    .forEach(place -> swim.admitted(place, now()));
-            before.keySet().stream().filter(place -> !now.containsKey(place)).forEach(swim::forget);
-        }
+                    .forEach(place -> core.admitted(place, now));
+            before.keySet().stream()
+                    .filter(place -> !after.containsKey(place))
+                    .forEach(place -> core.forget(place, now));
+        });
+        // A peer that is connected already may be a member now.
+        unlinked = true;
+        loop.wakeAfter(RELINK);
     }
 
     /// Says to all what this node tells of itself, if that is something else now.
     void tell() {
-        synchronized (swim) {
+        apply((core, now) -> {
             byte[] next = telling.get();
             if (!Arrays.equals(next, told)) {
                 told = next;
-                swim.report(next, now());
+                core.report(next, now);
             }
-        }
-    }
-
-    private Duration tick() {
-        return Duration.ofMillis(timing.get().tick());
+        });
     }
 
     private Duration step() {
         long nanos = System.nanoTime();
+        PresenceSettings current = settings.get();
         synchronized (swim) {
-            swim.retime(timing.get());
-            swim.tick(now());
+            long now = now();
+            swim.retime(current.timing(), now);
+            swim.savePower(current.eco(), now);
+            swim.tick(now);
         }
-        if (nanos - nextLook >= 0) {
-            nextLook = nanos + LOOK.toNanos();
+        if (nanos - looked >= (unlinked ? RELINK : LOOK).toNanos()) {
+            looked = nanos;
+            unlinked = false;
             // Links that ended on connections that live, and addresses that changed.
             host.connections().forEach(streams::connected);
             tell();
+            align();
         }
         if (nanos - nextSave >= 0) {
             nextSave = nanos + SAVE.toNanos();
@@ -194,7 +228,18 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             changed = false;
             listener.run();
         }
-        return tick();
+        synchronized (swim) {
+            long wait = TimeUnit.MILLISECONDS.toNanos(swim.due() - origin) - (System.nanoTime() - originNanos);
+            return Duration.ofNanos(unlinked ? Math.min(wait, RELINK.toNanos()) : wait);
+        }
+    }
+
+    /// Follows a step of the wall clock, so that heartbeats share their wake-up with the node's other timers.
+    private void align() {
+        synchronized (swim) {
+            long ahead = System.currentTimeMillis() - now();
+            swim.align(Math.abs(ahead) <= 1 ? 0 : ahead);
+        }
     }
 
     private void save() {

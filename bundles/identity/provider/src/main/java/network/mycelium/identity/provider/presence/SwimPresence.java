@@ -20,7 +20,6 @@ import java.util.stream.Collectors;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.swim.MemberState;
 import network.mycelium.identity.core.swim.Swim;
-import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.RingPosition;
 import network.mycelium.identity.provider.audit.AuditHeads;
@@ -39,12 +38,15 @@ public final class SwimPresence implements Presence, AutoCloseable {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private volatile byte[] report = {};
     private volatile boolean leaving;
+
+    /// As last told to the others. Listing the interfaces for each caller is expensive.
+    private volatile List<Multiaddr> addresses = List.of();
     private final Departures departures;
     private final SwimDriver driver;
 
     /// @param members who belongs to the network now, by the keys that they have now
     /// @param directory stores which members were dead
-    /// @param timing the timeouts in effect; they may change
+    /// @param settings those in effect; call [#reconfigure] when they change
     public SwimPresence(
             Host host,
             Supplier<Collection<PeerId>> members,
@@ -52,11 +54,11 @@ public final class SwimPresence implements Presence, AutoCloseable {
             AuditHeads heads,
             Path directory,
             InstantSource clock,
-            Supplier<Timing> timing)
+            Supplier<PresenceSettings> settings)
             throws IOException {
         this.host = host;
         this.roster = new Roster(envelopes, members);
-        this.driver = new SwimDriver(host, roster, heads, directory, clock, timing, this::telling, this::tell);
+        this.driver = new SwimDriver(host, roster, heads, directory, clock, settings, this::telling, this::tell);
         this.departures = new Departures(directory.resolve("left"));
     }
 
@@ -106,9 +108,10 @@ public final class SwimPresence implements Presence, AutoCloseable {
     }
 
     private byte[] telling() {
+        addresses = host.addresses();
         return (leaving
                         ? new MemberMetadata(List.of(), new byte[0], true, true)
-                        : new MemberMetadata(host.addresses(), report, false, true))
+                        : new MemberMetadata(addresses, report, false, true))
                 .toBytes();
     }
 
@@ -121,6 +124,16 @@ public final class SwimPresence implements Presence, AutoCloseable {
                 LOG.log(Level.WARNING, "a listener for presence failed: " + listener, e);
             }
         }
+    }
+
+    /// Applies changed settings.
+    public void reconfigure() {
+        driver.reconfigure();
+    }
+
+    /// Reports this node's addresses if they have changed.
+    public void addressesChanged() {
+        driver.tell();
     }
 
     /// Somebody joined, left, or has another key now.
@@ -176,7 +189,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
                 all.add(new Present(one.peer, told.addresses(), Duration.ofMillis(one.silence), told.report()));
             }
         }
-        all.add(new Present(host.id(), host.addresses(), Duration.ZERO, report));
+        all.add(new Present(host.id(), addresses, Duration.ZERO, report));
         all.sort(Comparator.comparing(one -> one.peer().toString()));
         return all;
     }

@@ -54,7 +54,7 @@ public final class SwimStreams implements ProtocolHandler, ConnectionListener, L
     void send(PeerId to, Message message) {
         links.get(to).ifPresent(link -> {
             byte[] bytes = Codec.encode(message);
-            link.send(message instanceof Message.Beat(long sum) && sum != 0 ? withAside(bytes, link) : bytes);
+            link.send(message instanceof Message.Beat beat && beat.sum() != 0 ? withAside(bytes, link) : bytes);
         });
     }
 
@@ -72,6 +72,11 @@ public final class SwimStreams implements ProtocolHandler, ConnectionListener, L
     public void unlinked(PeerId peer) {
         clocks.forget(peer);
         listener.unlinked(peer);
+    }
+
+    @Override
+    public void failed(PeerId peer) {
+        listener.failed(peer);
     }
 
     @Override

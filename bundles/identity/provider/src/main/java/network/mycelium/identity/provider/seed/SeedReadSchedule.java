@@ -15,6 +15,7 @@ final class SeedReadSchedule {
     static final Duration LONGEST = Duration.ofMinutes(10);
 
     private int connected;
+    private boolean satisfied;
     private long since;
     private Duration wait = ALONE;
 
@@ -26,9 +27,10 @@ final class SeedReadSchedule {
     /// @param now in nanoseconds
     /// @return whether to look now; the next time is later then
     boolean isDue(int connections, int others, long now) {
-        boolean changed = connections > connected || connections == 0 && connected > 0;
+        boolean changed = satisfied || connections > connected || connections == 0 && connected > 0;
         connected = connections;
-        if (changed || connections >= Math.min(others, ENOUGH)) {
+        satisfied = connections >= Math.min(others, ENOUGH);
+        if (changed || satisfied) {
             since = now;
             wait = connections == 0 ? ALONE : SOME;
             return false;
@@ -39,5 +41,10 @@ final class SeedReadSchedule {
         since = now;
         wait = new Backoff(ALONE, LONGEST).next(wait);
         return true;
+    }
+
+    /// How long [#isDue] stays false unless the connections or the members change.
+    Duration left(long now) {
+        return satisfied ? SOME : wait.minusNanos(now - since);
     }
 }

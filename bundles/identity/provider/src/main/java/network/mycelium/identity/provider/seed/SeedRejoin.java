@@ -16,6 +16,7 @@ import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.SeedSpores.SeedSpore;
 import network.mycelium.identity.SeedSpores.Whereabouts;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
@@ -30,15 +31,16 @@ import org.osgi.service.component.annotations.Reference;
 @Component(
         immediate = true,
         service = {})
-public final class SeedRejoin implements AutoCloseable {
+public final class SeedRejoin implements ConnectionListener, AutoCloseable {
     private static final Logger LOG = System.getLogger(SeedRejoin.class.getName());
     private static final Duration PERIOD = Duration.ofSeconds(1);
 
     private final SeedSpores seeds;
     private final NetworkIdentity identity;
     private final Host host;
+    private AutoCloseable listening = () -> {};
     private final SeedReadSchedule times = new SeedReadSchedule(System.nanoTime());
-    private final ControlLoop loop = ControlLoop.every("way back", PERIOD, this::lookIfDue);
+    private final ControlLoop loop = ControlLoop.adaptive("way back", PERIOD, this::lookIfDue);
 
     @Activate
     public SeedRejoin(@Reference SeedSpores seeds, @Reference NetworkIdentity identity, @Reference Host host) {
@@ -49,15 +51,27 @@ public final class SeedRejoin implements AutoCloseable {
 
     @Activate
     void start() {
+        listening = host.listen(this);
         loop.start();
     }
 
-    private void lookIfDue() {
+    @Override
+    public void connected(Connection connection) {
+        loop.wakeSpaced(PERIOD);
+    }
+
+    @Override
+    public void disconnected(Connection connection) {
+        loop.wakeSpaced(PERIOD);
+    }
+
+    private Duration lookIfDue() {
         int connected = (int)
                 host.connections().stream().map(Connection::peer).distinct().count();
         if (times.isDue(connected, others(), System.nanoTime())) {
             look();
         }
+        return times.left(System.nanoTime());
     }
 
     private int others() {
@@ -108,7 +122,8 @@ public final class SeedRejoin implements AutoCloseable {
 
     @Override
     @Deactivate
-    public void close() {
+    public void close() throws Exception {
         loop.close();
+        listening.close();
     }
 }

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
-import network.mycelium.identity.core.swim.Timing;
 import network.mycelium.identity.provider.Keys;
+import network.mycelium.identity.provider.presence.PresenceSettings;
 import network.mycelium.identity.provider.presence.SwimPresence;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
@@ -65,8 +65,8 @@ class MemberConnectionsTest {
             default -> throw new UnsupportedOperationException(method);
         });
         var asked = new AtomicInteger();
-        var presence =
-                new SwimPresence(host, List::of, Keys.envelopes(1), null, folder, Instant::now, () -> Timing.DEFAULT);
+        var presence = new SwimPresence(
+                host, List::of, Keys.envelopes(1), null, folder, Instant::now, () -> PresenceSettings.DEFAULT);
         try (var connections = new MemberConnections(
                 host,
                 () -> {
@@ -76,7 +76,8 @@ class MemberConnectionsTest {
                     return List.of();
                 },
                 presence,
-                Map.of())) {
+                Map.of(),
+                () -> false)) {
             connections.start();
             await().until(() -> asked.get() > 1);
         }

@@ -43,4 +43,15 @@ class SeedReadScheduleTest {
         assertThat(looks(8, 1_000, Duration.ofHours(1))).isEmpty();
         assertThat(looks(0, 0, Duration.ofHours(1))).isEmpty();
     }
+
+    @Test
+    void a_node_that_sleeps_until_its_deadline_counts_from_the_loss_of_a_connection() {
+        assertThat(times.isDue(5, 5, 0)).isFalse();
+        long lost = Duration.ofSeconds(59).toNanos();
+
+        assertThat(times.isDue(4, 5, lost)).isFalse();
+
+        assertThat(times.left(lost)).isEqualTo(SeedReadSchedule.SOME);
+        assertThat(times.isDue(4, 5, lost + times.left(lost).toNanos())).isTrue();
+    }
 }

@@ -12,6 +12,7 @@ import network.mycelium.identity.core.swim.message.Message.Beat;
 import network.mycelium.identity.core.swim.message.Message.Entry;
 import network.mycelium.identity.core.swim.message.Message.Held;
 import network.mycelium.identity.core.swim.message.Message.News;
+import network.mycelium.identity.core.swim.message.Message.Pace;
 import network.mycelium.identity.core.swim.message.Message.Want;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
@@ -31,9 +32,12 @@ public final class Codec {
     public static byte[] encode(Message message) {
         var out = new ProtoWriter();
         switch (message) {
-            case Beat(long sum) -> {
+            case Beat(long sum, Pace pace) -> {
                 if (sum != 0) {
                     out.varint(1, sum);
+                }
+                if (pace != Pace.NORMAL) {
+                    out.varint(10, pace == Pace.ECO ? 1 : 2);
                 }
             }
             case News(List<Alive> alive, List<Suspicion> suspected) -> {
@@ -96,6 +100,7 @@ public final class Codec {
     public static Message decode(byte[] bytes) {
         var in = new ProtoReader(bytes);
         long sum = 0;
+        Pace pace = Pace.NORMAL;
         List<Alive> alive = new ArrayList<>();
         List<Suspicion> suspected = new ArrayList<>();
         List<Long> words = List.of();
@@ -112,6 +117,7 @@ public final class Codec {
                 case 7 -> add(others, heard(in.message()), 1);
                 case 8 -> add(others, sums(in.bytes()), 1);
                 case 9 -> add(others, held(in.message()), 1);
+                case 10 -> pace = pace(in.varint());
                 default -> {}
             }
         }
@@ -122,12 +128,17 @@ public final class Codec {
             others.add(new News(alive, suspected));
         }
         if (others.isEmpty()) {
-            return new Beat(sum);
+            return new Beat(sum, pace);
         }
         if (others.size() > 1 || sum != 0) {
             throw new IllegalArgumentException("A message is of more than one kind");
         }
         return others.getFirst();
+    }
+
+    /// A value of a later version is not accepted, so the link keeps the normal interval.
+    private static Pace pace(long value) {
+        return value == 1 ? Pace.ECO : value == 2 ? Pace.ACCEPTED : Pace.NORMAL;
     }
 
     private static Message sums(byte[] bytes) {

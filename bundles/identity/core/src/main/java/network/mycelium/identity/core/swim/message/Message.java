@@ -16,7 +16,22 @@ public sealed interface Message {
     /// That the sender lives.
     ///
     /// @param sum over all that it knows, now and then; 0 else
-    record Beat(long sum) implements Message {}
+    /// @param pace what the sender asks for or accepts on this link
+    record Beat(long sum, Pace pace) implements Message {
+        public Beat(long sum) {
+            this(sum, Pace.NORMAL);
+        }
+    }
+
+    /// The heartbeat interval of a link. It is the longer one only while neither side announces `NORMAL`, so a version
+    /// that does not know this field keeps the normal interval in both directions.
+    enum Pace {
+        NORMAL,
+        /// The sender saves power, and requests the longer interval.
+        ECO,
+        /// The sender accepts the receiver's request.
+        ACCEPTED
+    }
 
     /// What changed, or what was asked for.
     record News(List<Alive> alive, List<Suspicion> suspected) implements Message {}

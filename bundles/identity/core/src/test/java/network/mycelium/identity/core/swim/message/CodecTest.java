@@ -42,6 +42,8 @@ class CodecTest {
         return List.of(
                 new Message.Beat(0),
                 new Message.Beat(-5),
+                new Message.Beat(0, Message.Pace.ECO),
+                new Message.Beat(7, Message.Pace.ACCEPTED),
                 new Message.News(
                         List.of(alive(Optional.empty()), alive(Optional.of(new byte[100]))), List.of(suspicion())),
                 new Message.News(List.of(), List.of(suspicion())),
