@@ -10,6 +10,11 @@ import network.mycelium.libp2p.multiformats.Multihash;
 public record PeerId(Multihash hash) implements Comparable<PeerId> {
     private static final int MAX_INLINE_KEY = 42;
 
+    private record Text(Multihash hash, String text) {}
+
+    /// The texts of recent ids, by hash code: base 58 takes quadratic time, and members are named again and again.
+    private static final Text[] TEXTS = new Text[2048];
+
     public PeerId {
         if (hash.code() != Multicodec.IDENTITY.code() && hash.code() != Multicodec.SHA2_256.code()) {
             throw new IllegalArgumentException("A peer id must be an identity or a SHA-256 multihash, not " + hash);
@@ -60,6 +65,12 @@ public record PeerId(Multihash hash) implements Comparable<PeerId> {
 
     @Override
     public String toString() {
-        return Multibase.BASE58_BTC.encodeBare(hash.bytes());
+        int slot = Math.floorMod(hash.hashCode(), TEXTS.length);
+        Text known = TEXTS[slot];
+        if (known == null || !known.hash.equals(hash)) {
+            known = new Text(hash, Multibase.BASE58_BTC.encodeBare(hash.bytes()));
+            TEXTS[slot] = known;
+        }
+        return known.text;
     }
 }

@@ -436,7 +436,17 @@ public final class GossipRouter {
 
     // Time.
 
-    /// Call it once every [GossipConfig#heartbeat].
+    /// Whether no peer waits to return to a mesh. If there is no traffic either, heartbeats only let the scores decay.
+    public boolean isSettled() {
+        return !mesh.hasBackoffs() && scores.all().values().stream().allMatch(score -> score >= 0);
+    }
+
+    /// Lets the scores decay for heartbeats that were left out.
+    public void skipped(long heartbeats, long now) {
+        scores.heartbeats(heartbeats, now);
+    }
+
+    /// Call it once every [GossipConfig#heartbeat], or report those that were left out to [#skipped].
     public void heartbeat(long now) {
         tick++;
         scores.heartbeat(now);

@@ -78,6 +78,10 @@ final class Mesh {
         return backoffs.getOrDefault(topic, Map.of()).getOrDefault(peer, Long.MIN_VALUE) > now;
     }
 
+    boolean hasBackoffs() {
+        return !backoffs.isEmpty();
+    }
+
     void expireBackoffs(long now) {
         backoffs.values().forEach(peers -> peers.values().removeIf(until -> until <= now));
         backoffs.values().removeIf(Map::isEmpty);

@@ -142,14 +142,20 @@ final class PeerScores {
 
     /// Lets all counters decay, and forgets peers that left long ago.
     void heartbeat(long now) {
+        heartbeats(1, now);
+    }
+
+    /// The same for several heartbeats at once.
+    void heartbeats(long count, long now) {
+        double factor = Math.pow(decayPerHeartbeat, (double) count);
         peers.values().removeIf(s -> !s.connected && now > s.forgetAt);
         for (Stats s : peers.values()) {
-            s.behaviour = decayed(s.behaviour);
+            s.behaviour = decayed(s.behaviour, factor);
             for (TopicStats t : s.topics.values()) {
-                t.firstDeliveries = decayed(t.firstDeliveries);
-                t.meshDeliveries = decayed(t.meshDeliveries);
-                t.meshFailure = decayed(t.meshFailure);
-                t.invalid = decayed(t.invalid);
+                t.firstDeliveries = decayed(t.firstDeliveries, factor);
+                t.meshDeliveries = decayed(t.meshDeliveries, factor);
+                t.meshFailure = decayed(t.meshFailure, factor);
+                t.invalid = decayed(t.invalid, factor);
                 if (t.inMesh) {
                     t.timeInMesh = (now - t.graftedAt) / 1000.0;
                 }
@@ -157,8 +163,8 @@ final class PeerScores {
         }
     }
 
-    private double decayed(double counter) {
-        double left = counter * decayPerHeartbeat;
+    private static double decayed(double counter, double factor) {
+        double left = counter * factor;
         return left < NEGLIGIBLE ? 0 : left;
     }
 

@@ -48,8 +48,9 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     private final Map<Multiaddr, List<Multiaddr>> expanded = new HashMap<>();
 
     private long looked;
-    private final ControlLoop loop =
-            ControlLoop.every("libp2p-addresses", INTERVAL, this::changed).delayed();
+    private final ControlLoop loop = ControlLoop.every("libp2p-addresses", INTERVAL, this::changed)
+            .delayed()
+            .aligned();
 
     /// @param listened where this node listens, as it was asked to, with real ports
     public NodeAddresses(Supplier<List<Multiaddr>> listened) {

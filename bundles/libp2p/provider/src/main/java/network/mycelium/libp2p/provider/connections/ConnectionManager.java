@@ -161,7 +161,7 @@ public final class ConnectionManager implements AutoCloseable {
         }
     }
 
-    /// Serves an incoming connection on this thread until it ends.
+    /// Serves an incoming connection, at first on this thread.
     public void serve(SwarmConnection connection) {
         boolean read = false;
         try {
@@ -211,13 +211,26 @@ public final class ConnectionManager implements AutoCloseable {
     }
 
     private void read(SwarmConnection connection) {
+        boolean continued = false;
         try {
-            IOException why = connection.session().run();
-            LOG.log(Level.DEBUG, "the connection to {0} ended: {1}", connection.peer(), why.getMessage());
+            Optional<IOException> why = connection.session().runUntilIdle();
+            if (why.isPresent()) {
+                LOG.log(
+                        Level.DEBUG,
+                        "the connection to {0} ended: {1}",
+                        connection.peer(),
+                        why.get().getMessage());
+            } else {
+                Thread.startVirtualThread(() -> read(connection));
+                continued = true;
+            }
         } catch (RuntimeException | Error e) {
             LOG.log(Level.WARNING, "the reader of the connection to " + connection.peer() + " failed", e);
+            connection.session().close();
         } finally {
-            ended(connection);
+            if (!continued) {
+                ended(connection);
+            }
         }
     }
 

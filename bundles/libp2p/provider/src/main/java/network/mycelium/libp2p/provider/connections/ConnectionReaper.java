@@ -23,7 +23,8 @@ public final class ConnectionReaper implements AutoCloseable {
         this.connections = connections;
         this.book = book;
         this.loop = ControlLoop.every("libp2p-keeper", settings.heartbeat(), this::reap)
-                .delayed();
+                .delayed()
+                .aligned();
     }
 
     void start() {

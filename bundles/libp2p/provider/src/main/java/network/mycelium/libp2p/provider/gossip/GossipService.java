@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -59,6 +60,7 @@ public final class GossipService implements PubSub, AutoCloseable {
     /// What validators are to be asked about. Guarded by lock.
     private final List<GossipMessage> unchecked = new ArrayList<>();
     private final ControlLoop heartbeats;
+    private final GossipHeartbeat heartbeat;
     /// The RPC that was encoded last: the same one often goes to many peers. Guarded by lock.
     private Rpc lastRpc;
     private Outgoing lastEncoded;
@@ -69,10 +71,12 @@ public final class GossipService implements PubSub, AutoCloseable {
         this.exchange = new PeerExchange(host, book);
         this.key = key;
         this.config = config;
-        this.heartbeats = ControlLoop.every("libp2p-gossip-heartbeat", config.heartbeat(), () -> route(this::beat))
-                .delayed();
+        this.heartbeats = ControlLoop.adaptive("libp2p-gossip-heartbeat", config.heartbeat(), this::beat)
+                .delayed()
+                .aligned();
         this.inbound = new GossipInbound(config.maxRpc(), GossipInbound.MESSAGE_LIMIT, new Input());
         this.router = new GossipRouter(key.peerId(), config, scoring, new SecureRandom(), new Output());
+        this.heartbeat = new GossipHeartbeat(router, config);
         this.streams = new GossipStreams(host, router, this::route);
     }
 
@@ -167,6 +171,9 @@ public final class GossipService implements PubSub, AutoCloseable {
     private void route(Runnable call) {
         lock.lock();
         try {
+            if (heartbeat.use(now())) {
+                heartbeats.wakeAfter(config.heartbeat());
+            }
             call.run();
         } finally {
             lock.unlock();
@@ -177,10 +184,15 @@ public final class GossipService implements PubSub, AutoCloseable {
         return System.nanoTime() / 1_000_000;
     }
 
-    private void beat() {
-        router.heartbeat(now());
-        lastRpc = null;
-        lastEncoded = null;
+    private Duration beat() {
+        lock.lock();
+        try {
+            return heartbeat.beat(now());
+        } finally {
+            lastRpc = null;
+            lastEncoded = null;
+            lock.unlock();
+        }
     }
 
     /// Hands an RPC to the router, in parts where it holds what nobody signed or what validators judge: after each of

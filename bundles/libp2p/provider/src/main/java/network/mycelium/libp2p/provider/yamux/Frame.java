@@ -1,6 +1,9 @@
 package network.mycelium.libp2p.provider.yamux;
 
+import java.io.IOException;
 /// The frame header of hashicorp/yamux spec.md: version, type, flags, stream, length; big-endian, twelve bytes.
+import network.mycelium.libp2p.provider.channel.Wire;
+
 final class Frame {
     static final int HEADER = 12;
 
@@ -13,6 +16,12 @@ final class Frame {
     static final int ACK = 2;
     static final int FIN = 4;
     static final int RST = 8;
+
+    static final int GO_AWAY_NORMAL = 0;
+    static final int GO_AWAY_PROTOCOL_ERROR = 1;
+
+    /// What nobody will read is read into it, by all sessions at once, for nobody looks at it.
+    private static final byte[] SCRATCH = new byte[4096];
 
     private Frame() {}
 
@@ -53,5 +62,16 @@ final class Frame {
 
     private static int getInt(byte[] in, int at) {
         return (in[at] & 0xff) << 24 | (in[at + 1] & 0xff) << 16 | (in[at + 2] & 0xff) << 8 | in[at + 3] & 0xff;
+    }
+
+    /// Throws away bytes of the wire.
+    static void skip(Wire wire, int length) throws IOException {
+        for (int left = length; left > 0; ) {
+            int n = wire.read(SCRATCH, 0, Math.min(left, SCRATCH.length));
+            if (n < 0) {
+                throw new YamuxException("The connection ends inside a frame");
+            }
+            left -= n;
+        }
     }
 }

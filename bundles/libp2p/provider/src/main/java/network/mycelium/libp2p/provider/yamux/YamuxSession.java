@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,15 +23,10 @@ public final class YamuxSession implements Closeable {
     public static final String PROTOCOL = "/yamux/1.0.0";
 
     private static final int MAX_UNACKNOWLEDGED = 256;
-    /// What nobody will read is read into it, by all sessions at once, for nobody looks at it.
-    private static final byte[] SCRATCH = new byte[4096];
     /// Frames after which the reader lets other threads go first: who always has something to say must not
     /// keep a core.
     private static final int MAX_IN_TURN = 64;
     private static final Duration FAREWELL = Duration.ofMillis(250);
-
-    private static final int GO_AWAY_NORMAL = 0;
-    private static final int GO_AWAY_PROTOCOL_ERROR = 1;
 
     /// What the owner does.
     public interface Owner {
@@ -45,8 +41,8 @@ public final class YamuxSession implements Closeable {
     private final Scope scope;
     private final Owner owner;
     private final FrameWriter writer;
-    private final ConcurrentHashMap<Integer, YamuxStream> streams = new ConcurrentHashMap<>();
-    private final ConcurrentHashMap<Integer, Boolean> unacknowledged = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<Integer, YamuxStream> streams = new ConcurrentHashMap<>(1);
+    private final ConcurrentHashMap<Integer, Boolean> unacknowledged = new ConcurrentHashMap<>(1);
     private final Semaphore openings = new Semaphore(MAX_UNACKNOWLEDGED);
     private final AtomicInteger nextId;
     private final AtomicInteger held = new AtomicInteger();
@@ -193,20 +189,35 @@ public final class YamuxSession implements Closeable {
     ///
     /// @return why it ended
     public IOException run() {
-        IOException why = new Libp2pException(Kind.CLOSED, "The peer closed the connection");
+        while (true) {
+            Optional<IOException> why = runUntilIdle();
+            if (why.isPresent()) {
+                return why.get();
+            }
+        }
+    }
+
+    /// As [#run], but returns empty after a keepalive of a session without streams. The caller then continues on a new
+    /// thread, because a virtual thread keeps the memory of its deepest stack.
+    public Optional<IOException> runUntilIdle() {
+        IOException why;
         try {
             byte[] header = new byte[Frame.HEADER];
             int frames = 0;
             for (int n; (n = wire.read(header, 0, Frame.HEADER)) >= 0; ) {
                 wire.readFully(header, n, Frame.HEADER - n);
                 dispatch(header);
+                if (Frame.type(header) == Frame.PING && streams.isEmpty() && !wire.readable()) {
+                    return Optional.empty();
+                }
                 if (++frames % MAX_IN_TURN == 0) {
                     Thread.yield();
                 }
             }
+            why = new Libp2pException(Kind.CLOSED, "The peer closed the connection");
         } catch (YamuxException e) {
             why = e;
-            goAway(GO_AWAY_PROTOCOL_ERROR);
+            goAway(Frame.GO_AWAY_PROTOCOL_ERROR);
         } catch (IOException e) {
             why = e;
         } catch (RuntimeException | Error e) {
@@ -215,7 +226,7 @@ public final class YamuxSession implements Closeable {
             throw e;
         }
         end(why);
-        return why;
+        return Optional.of(why);
     }
 
     private void dispatch(byte[] header) throws IOException {
@@ -227,7 +238,7 @@ public final class YamuxSession implements Closeable {
             case Frame.PING -> ping(flags, length);
             case Frame.GO_AWAY -> {
                 goneAway = true;
-                if (length != GO_AWAY_NORMAL) {
+                if (length != Frame.GO_AWAY_NORMAL) {
                     throw new Libp2pException(Kind.CLOSED, "The peer ended the connection with code " + length);
                 }
             }
@@ -265,7 +276,7 @@ public final class YamuxSession implements Closeable {
                 if (length > YamuxStream.INITIAL_WINDOW && length > config.maxWindow()) {
                     throw new YamuxException("A frame of %d bytes for no stream".formatted(length));
                 }
-                skip(length);
+                Frame.skip(wire, length);
             } else {
                 stream.receive(wire, length);
             }
@@ -344,17 +355,6 @@ public final class YamuxSession implements Closeable {
         }
     }
 
-    /// Throws away bytes of the wire.
-    void skip(int length) throws IOException {
-        for (int left = length; left > 0; ) {
-            int n = wire.read(SCRATCH, 0, Math.min(left, SCRATCH.length));
-            if (n < 0) {
-                throw new YamuxException("The connection ends inside a frame");
-            }
-            left -= n;
-        }
-    }
-
     private void goAway(int code) {
         try {
             writer.answer(Frame.GO_AWAY, 0, 0, code);
@@ -369,7 +369,7 @@ public final class YamuxSession implements Closeable {
     public void close() {
         if (end == null) {
             try {
-                writer.answer(Frame.GO_AWAY, 0, 0, GO_AWAY_NORMAL);
+                writer.answer(Frame.GO_AWAY, 0, 0, Frame.GO_AWAY_NORMAL);
                 writer.awaitIdle(FAREWELL.toNanos());
             } catch (IOException e) {
                 // The peer is gone already.

@@ -316,7 +316,7 @@ public final class YamuxStream implements Wire {
             }
         } catch (Libp2pException e) {
             // A limit of this node is exceeded: only this stream is dropped.
-            session.skip(length);
+            Frame.skip(wire, length);
             if (fail(e)) {
                 session.resetByReader(this);
             }
@@ -325,7 +325,7 @@ public final class YamuxStream implements Wire {
             lock.unlock();
         }
         if (ring == null) {
-            session.skip(length);
+            Frame.skip(wire, length);
             if (discarding) {
                 session.resetByReader(this);
             }

@@ -48,6 +48,21 @@ class YamuxStreamTest {
     }
 
     @Test
+    void the_reader_pauses_after_a_keepalive_only_without_streams_and_loses_no_frame() throws Exception {
+        try (var idle = new ScriptedPeer()) {
+            idle.frame(Frame.PING, Frame.SYN, 0, 7);
+            assertThat(idle.session.runUntilIdle()).isEmpty();
+
+            idle.data(Frame.SYN, 1, (byte) 5);
+            idle.frame(Frame.PING, Frame.SYN, 0, 8);
+            idle.hangUp();
+
+            assertThat(idle.session.runUntilIdle()).isPresent();
+            assertThat(idle.opened).hasSize(1);
+        }
+    }
+
+    @Test
     void a_syn_with_fin_opens_a_stream_that_says_nothing_and_can_be_answered() throws Exception {
         var peer = new ScriptedPeer().start();
         peer.frame(Frame.WINDOW_UPDATE, Frame.SYN | Frame.FIN, 1, 0);
