@@ -52,7 +52,8 @@ public final class NetworkOrders implements Orders {
     private final Shell shell;
     private final Outcomes outcomes;
     private AutoCloseable listening = () -> {};
-    private final ControlLoop loop = ControlLoop.every("orders", PERIOD, this::follow);
+    private final ControlLoop loop =
+            ControlLoop.adaptive("orders", PERIOD, this::follow).aligned();
     private final SecureRandom random = new SecureRandom();
     private volatile Shell.Call running;
 
@@ -90,8 +91,9 @@ public final class NetworkOrders implements Orders {
         }
     }
 
-    private void follow() throws IOException {
-        for (Order order : orders()) {
+    private Duration follow() throws IOException {
+        List<Order> orders = orders();
+        for (Order order : orders) {
             // Those before may have taken long: what its signers lost the say in meanwhile is not done.
             if (!loop.isClosed()
                     && concernsThisNode(order)
@@ -101,6 +103,13 @@ public final class NetworkOrders implements Orders {
             }
         }
         outcomes.prune(Instant.now());
+        // An order that is not done may come to concern this node, as when its labels change.
+        for (Order order : orders) {
+            if (!outcomes.isDone(order.id())) {
+                return PERIOD;
+            }
+        }
+        return ControlLoop.RESTING;
     }
 
     private void carryOut(Order order) throws IOException {

@@ -2,10 +2,12 @@ package network.mycelium.component.director;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.LongSupplier;
 import network.mycelium.support.loop.ControlLoop;
 
-/// Tells a heap that is full for good from one with garbage in it, soon enough: it looks several times a second, as a
+/// Tells a heap that is full for good from one with garbage in it, soon enough: during a rollout it looks several times
+/// a second, as a
 /// heap fills faster than anything else is looked at, and every thread that finds no memory may be the last of its
 /// kind.
 /// And it holds a reserve back, which goes first, so that a node with a full heap can still say so and let go of what
@@ -60,6 +62,7 @@ final class HeapGuard implements AutoCloseable {
     private boolean exhausted;
     private String found = "";
     private ControlLoop watch;
+    private volatile boolean alert = true;
 
     HeapGuard() {
         this(new OfThisProcess(), System::nanoTime);
@@ -75,15 +78,26 @@ final class HeapGuard implements AutoCloseable {
     ///
     /// @param alarm called from another thread when the heap is full
     synchronized void watch(Runnable alarm) {
-        ControlLoop.Pass check = () -> {
+        Callable<Duration> check = () -> {
             if (look()) {
                 alarm.run();
             }
+            return alert ? LOOK : ControlLoop.RESTING;
         };
-        watch = ControlLoop.every("heap-guard", LOOK, check)
+        watch = ControlLoop.adaptive("heap-guard", LOOK, check)
                 .on(Thread.ofPlatform().daemon())
                 .delayed()
                 .start();
+    }
+
+    /// Sets whether a rollout is under way, which a full heap has to stop in time.
+    synchronized void alert(boolean rollout) {
+        if (alert != rollout) {
+            alert = rollout;
+            if (watch != null) {
+                watch.wake();
+            }
+        }
     }
 
     @Override

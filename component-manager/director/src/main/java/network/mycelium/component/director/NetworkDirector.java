@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.ComponentManager;
@@ -51,7 +51,6 @@ import network.mycelium.node.event.NodeEventListener;
 import network.mycelium.node.resources.Grants;
 import network.mycelium.node.status.NodeStatus;
 import network.mycelium.repository.RepositoryIndex;
-import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -62,15 +61,13 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 import org.osgi.service.metatype.annotations.Designate;
 
-/// Looks at the directives and at who is there whenever one of them changes, and once a second, and does this
+/// Looks at the directives and at who is there whenever one of them changes ([DirectorLoop]), and does this
 /// node's part. What it last decided needs nobody else: without any network the same components come up
 /// again.
 @Component(service = Director.class, configurationPid = DirectorConfig.PID)
 @Designate(ocd = DirectorConfig.class)
 public final class NetworkDirector implements Director, ReconcileProgress {
     private static final Logger LOG = System.getLogger(NetworkDirector.class.getName());
-    /// A directive makes every member report at nearly the same time. One pass serves many of these reports.
-    private static final Duration GATHER = Duration.ofMillis(250);
 
     private final Host host;
     private final NetworkIdentity identity;
@@ -97,11 +94,9 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     private final long booted;
     /// There while this node belongs to a network.
     private final Path genesis;
-    private final ControlLoop loop = ControlLoop.every("director", Duration.ofSeconds(1), this::reconcile);
+    private final DirectorLoop loop = new DirectorLoop(this::look, heap, System::nanoTime);
     private final long startedNanos = System.nanoTime();
-    private final List<AutoCloseable> listening = new ArrayList<>();
     private final DirectionNews news = new DirectionNews();
-    private volatile long passedNanos = startedNanos;
     private volatile DirectorConfig config;
     private volatile Scheduler.Outcome outcome = Scheduler.Outcome.NONE;
     private volatile List<LiveMember> living = List.of();
@@ -163,32 +158,24 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     }
 
     @Activate
-    void activate() {
-        listening.add(statements.listen(statement -> loop.wake()));
-        listening.add(presence.listen(() -> loop.wakeSpaced(GATHER)));
-        listening.add(ledger.listen(() -> loop.wakeSpaced(GATHER)));
+    void activate(BundleContext context) {
+        loop.own(new LocalChanges(context, host, loop::wakeLater));
+        start();
+    }
+
+    void start() {
+        loop.own(statements.listen(_ -> loop.wake()), presence.listen(loop::wakeSoon), ledger.listen(loop::wakeSoon));
         loop.start();
-        heap.watch(loop::wake);
     }
 
     /// Applies new settings without a restart, so singletons keep their fences.
     @Modified
     void modified(DirectorConfig changed) {
         config = changed;
+        loop.wake();
     }
 
-    private void reconcile() {
-        try {
-            look();
-            passedNanos = System.nanoTime();
-        } catch (OutOfMemoryError e) {
-            // First, because logging needs memory too. The version that fills the heap must be rolled back.
-            heap.exhausted();
-            LOG.log(Level.WARNING, "this node is out of memory", e);
-        }
-    }
-
-    private void look() {
+    private DirectorLoop.Result look(boolean rested) {
         Map<String, Member> members = observed.members();
         List<LiveMember> heard = observed.heard();
         phase.look(Duration.ofNanos(System.nanoTime() - startedNanos), heard, members.values());
@@ -196,6 +183,11 @@ public final class NetworkDirector implements Director, ReconcileProgress {
                 .map(member -> member.peer().toString())
                 .collect(Collectors.toSet());
         long now = ObservedState.nowMillis();
+        if (rested) {
+            // Presence reports a member as soon as it is overdue, so all were heard until a moment ago.
+            detector.heardAt(now - DirectorLoop.ACTIVE.toMillis());
+            instances.heardAt(now - DirectorLoop.ACTIVE.toMillis());
+        }
         living = detector.look(now, heard, peers);
         NetworkView view = observed.view(living, members, phase.isSettled());
         DesiredState.Directives signed = desired.directives();
@@ -214,6 +206,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
         news.log(ignored());
         news.look(signed.given(), outcome.courses()).forEach(event -> event.tell(listeners));
+        heap.alert(rollouts.isUnderWay());
         Optional<Instant> maintained = maintenance.until();
         applier.apply(outcome, part.terms(), maintained.isPresent());
         if (phase.isSettled() && maintained.isEmpty()) {
@@ -222,12 +215,22 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         Map<String, String> unfenced = fenced.problems();
         unfenced.keySet().removeIf(component -> !holders(component).isEmpty());
         var running = OwnReport.of(reconciler.running(), directedComponents.problems(), unfenced);
-        reports.publish(running, own, outcome.elsewhere(), maintained, status, signed.given(), config);
+        BooleanSupplier report =
+                () -> reports.publish(running, own, outcome.elsewhere(), maintained, status, signed.given(), config);
+        boolean settled = !report.getAsBoolean()
+                && phase.isSettled()
+                && !rollouts.isUnderWay()
+                && !outcome.fenced().containsValue(true)
+                && fenced.held().isEmpty()
+                && detector.isSettled(now, heard)
+                && instances.isIdle(now, heard)
+                && OwnReport.isHealthy(running);
+        return new DirectorLoop.Result(settled, !running.isEmpty(), report);
     }
 
     @Override
     public Duration sinceLastPass() {
-        return Duration.ofNanos(System.nanoTime() - passedNanos);
+        return loop.sinceLastPass();
     }
 
     private Optional<String> objection(String component) {
@@ -375,17 +378,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Deactivate
     void deactivate() throws InterruptedException {
-        for (AutoCloseable one : listening) {
-            try {
-                one.close();
-            } catch (Exception e) {
-                LOG.log(Level.WARNING, "a listener was not removed", e);
-            }
-        }
         loop.close();
-        loop.join();
         fenced.close();
-        heap.close();
         rollouts.close();
         instances.close();
         reconciler.releaseAll();

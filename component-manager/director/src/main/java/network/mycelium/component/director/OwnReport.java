@@ -34,4 +34,11 @@ final class OwnReport {
     private static String shown(String problem) {
         return Texts.reason(problem, NodeState.MAX_REASON);
     }
+
+    /// Whether all of them are active and have no problem.
+    static boolean isHealthy(List<Running> running) {
+        return running.stream()
+                .allMatch(one ->
+                        one.state().equals(NodeState.ACTIVE) && one.problem().isEmpty());
+    }
 }

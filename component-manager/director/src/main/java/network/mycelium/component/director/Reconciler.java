@@ -65,6 +65,9 @@ final class Reconciler {
     private final Failed listener;
     private final LongSupplier nanos;
 
+    /// The components as they were last listed, until this class changes any. Listing them asks every bundle.
+    private List<ComponentStatus> listed;
+
     /// @param indexes those that this node resolves against
     /// @param listener told whenever this node fails at what is wanted
     Reconciler(ComponentManager manager, Supplier<List<Source>> indexes, Failed listener, LongSupplier nanos) {
@@ -95,6 +98,7 @@ final class Reconciler {
 
     /// Gives up what should not run here any more, and begins nothing.
     void keep(List<Assignment> wanted, Set<String> elsewhere) {
+        listed = null;
         for (String held : List.copyOf(leases.keySet())) {
             Optional<Assignment> still =
                     wanted.stream().filter(w -> w.component().equals(held)).findFirst();
@@ -121,7 +125,7 @@ final class Reconciler {
         }
         try {
             String spec = wanted.component() + "@" + loaded.getFirst().version();
-            leases.put(wanted.component(), new Held(wanted, manager.acquire(spec, wanted.holder())));
+            leases.put(wanted.component(), new Held(wanted, change().acquire(spec, wanted.holder())));
         } catch (ComponentException | RuntimeException e) {
             LOG.log(Level.INFO, "{0} is not kept: {1}", wanted.component(), e.getMessage());
         }
@@ -199,9 +203,9 @@ final class Reconciler {
                 && !isAllowed(wanted, loaded.getFirst())
                 && (ours || loaded.getFirst().holders().isEmpty());
         if (isOther || (loaded.isEmpty() && wanted.mode() == Mode.RUN && isUsedInOtherVersion(wanted))) {
-            manager.run(
-                    manager.plan(new Change(Change.Kind.UPDATE, wanted.spec(), wanted.holder(), false)),
-                    ComponentManager.Progress.NONE);
+            change().run(
+                            manager.plan(new Change(Change.Kind.UPDATE, wanted.spec(), wanted.holder(), false)),
+                            ComponentManager.Progress.NONE);
             LOG.log(Level.INFO, "updated to {0} as directed", wanted.spec());
         }
     }
@@ -209,7 +213,7 @@ final class Reconciler {
     /// Whether it is a library that components use in a version that is not allowed. An update moves them.
     private boolean isUsedInOtherVersion(Assignment wanted) {
         String prefix = wanted.component() + " ";
-        return manager.components().stream()
+        return components().stream()
                 .flatMap(component -> component.bundles().stream())
                 .filter(bundle -> bundle.startsWith(prefix))
                 .anyMatch(bundle -> !Versions.parse(wanted.versions()).includes(bundle.substring(prefix.length())));
@@ -221,11 +225,12 @@ final class Reconciler {
         if (wanted.mode() == Mode.ON_DEMAND || (held != null && held.wanted.equals(wanted))) {
             return;
         }
-        Lease lease = manager.acquire(wanted.spec(), wanted.holder());
+        Lease lease = change().acquire(wanted.spec(), wanted.holder());
         leases.put(wanted.component(), new Held(wanted, lease));
         if (held == null) {
             LOG.log(Level.INFO, "{0} runs here as directed", wanted.spec());
         } else {
+            listed = null;
             held.lease.close();
         }
     }
@@ -239,28 +244,39 @@ final class Reconciler {
     }
 
     private List<ComponentStatus> loaded(String component) {
-        return manager.components().stream()
-                .filter(c -> c.name().equals(component))
-                .toList();
+        return components().stream().filter(c -> c.name().equals(component)).toList();
     }
 
     private static boolean isAllowed(Assignment wanted, ComponentStatus component) {
         return Versions.parse(wanted.versions()).includes(component.version());
     }
 
+    private List<ComponentStatus> components() {
+        if (listed == null) {
+            listed = manager.components();
+        }
+        return listed;
+    }
+
+    private ComponentManager change() {
+        listed = null;
+        return manager;
+    }
+
     private void release(String component) {
+        listed = null;
         leases.remove(component).lease.close();
     }
 
     /// At once: nobody who lingers is waited for, as the network has decided.
     private void unloadUnheld(Predicate<ComponentStatus> which) {
-        for (ComponentStatus c : manager.components()) {
+        for (ComponentStatus c : components()) {
             if (!c.holders().isEmpty() || !which.test(c)) {
                 continue;
             }
             try {
                 var unload = new Change(Change.Kind.UNLOAD, c.name() + "@" + c.version(), "network", false);
-                manager.run(manager.plan(unload), ComponentManager.Progress.NONE);
+                change().run(manager.plan(unload), ComponentManager.Progress.NONE);
             } catch (ComponentException e) {
                 LOG.log(Level.INFO, "{0} {1} stays: {2}", c.name(), c.version(), e.getMessage());
             }
@@ -269,8 +285,9 @@ final class Reconciler {
 
     /// What runs, and what should and does not.
     List<Running> running() {
+        listed = null;
         List<Running> all = new ArrayList<>();
-        for (ComponentStatus c : manager.components()) {
+        for (ComponentStatus c : components()) {
             if (c.state() == ComponentStatus.State.STARTING) {
                 // Earlier versions accept STARTING only for instances.
                 all.add(new Running(c.name(), "", NodeState.MISSING, c.problem()));

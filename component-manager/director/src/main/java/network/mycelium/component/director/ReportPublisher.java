@@ -51,7 +51,8 @@ final class ReportPublisher {
     /// @param components the state of the components on this node
     /// @param elsewhere the components that are placed on other nodes
     /// @param status null while the node has no status service
-    void publish(
+    /// @return whether the report has changed
+    boolean publish(
             List<Running> components,
             LocalRoles roles,
             Set<String> elsewhere,
@@ -73,9 +74,11 @@ final class ReportPublisher {
                         .withGrants(GrantSelector.reported(grants.provided(), directives)))
                 .withLedger(ledger.digest())
                 .toBytes();
-        if (!Arrays.equals(report, last)) {
-            last = report;
-            presence.report(report);
+        if (Arrays.equals(report, last)) {
+            return false;
         }
+        last = report;
+        presence.report(report);
+        return true;
     }
 }

@@ -19,7 +19,7 @@ class DirectionMetricsTest {
         var network = new FakeNetwork(home, 1);
         network.manager.offer("weather", "1.0.0");
         NetworkDirector director = network.director();
-        director.activate();
+        director.start();
         try {
             director.direct(Members.directive("weather", "1.0.0", Directive.ALL, 0, null), true);
             var metrics = new DirectionMetrics(director);

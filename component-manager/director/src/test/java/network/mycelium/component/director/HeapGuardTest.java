@@ -104,6 +104,19 @@ class HeapGuardTest {
     }
 
     @Test
+    void a_rollout_ends_its_rest() throws Exception {
+        var alarm = new CountDownLatch(1);
+        guard.alert(false);
+        guard.watch(alarm::countDown);
+        heap.live = 90 * MIB;
+
+        guard.alert(true);
+
+        assertThat(alarm.await(10, TimeUnit.SECONDS)).isTrue();
+        guard.close();
+    }
+
+    @Test
     void what_is_over_is_no_trouble_any_more() throws Exception {
         var alarm = new CountDownLatch(1);
         guard.watch(alarm::countDown);

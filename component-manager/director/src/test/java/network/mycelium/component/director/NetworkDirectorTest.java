@@ -53,7 +53,7 @@ class NetworkDirectorTest {
         network = new FakeNetwork(home, 1);
         network.manager.offer("weather", "1.0.0", "2.0.0");
         director = network.director();
-        director.activate();
+        director.start();
     }
 
     @AfterEach
@@ -259,7 +259,7 @@ class NetworkDirectorTest {
         director.deactivate();
         network.manager.broken.clear();
         director = network.director();
-        director.activate();
+        director.start();
         soon(() -> assertThat(director.course(director.directives().getFirst())).startsWith("rejected: "));
         loads("weather 1.0.0");
         soon(() -> assertThat(network.told().running()).anyMatch(r -> r.state().equals(NodeState.REJECTED)));
@@ -382,7 +382,7 @@ class NetworkDirectorTest {
         assertThat(network.directed.held()).as("it ends, and starts again").containsExactly(known);
 
         director = network.director();
-        director.activate();
+        director.start();
         Files.delete(genesis);
         director.deactivate();
         assertThat(network.directed.held()).isEmpty();

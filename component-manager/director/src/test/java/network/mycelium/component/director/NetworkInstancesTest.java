@@ -63,7 +63,7 @@ class NetworkInstancesTest {
                 return healths;
             }
         });
-        director.activate();
+        director.start();
     }
 
     @AfterEach

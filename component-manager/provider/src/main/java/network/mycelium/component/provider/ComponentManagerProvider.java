@@ -148,6 +148,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 this,
                 FrameworkUtil.asDictionary(properties));
         failuresRegistration = context.registerService(StartFailures.class, startFailures, null);
+        events.add(_ -> supervisor.wake());
         supervisor.start();
     }
 

@@ -31,6 +31,7 @@ final class Supervisor implements AutoCloseable {
     static final long REACTIVATION_MILLIS = 3000;
 
     private static final long TICK_MILLIS = 1000;
+    private static final long REST_MILLIS = 5000;
     private static final Duration MAX_RESTART_DELAY = Duration.ofMinutes(1);
 
     /// What it looks after. All but [#fetchMissing] is called under the lock of the changes.
@@ -72,6 +73,9 @@ final class Supervisor implements AutoCloseable {
     private final Semaphore wake = new Semaphore(0);
     private final Thread thread;
     private volatile boolean closed;
+
+    /// Whether the last pass found a component that nobody holds.
+    private volatile boolean lingering = true;
     /// Milliseconds since the epoch; set to 0 when a bundle stops.
     private volatile long nextHealthCheck;
 
@@ -109,8 +113,7 @@ final class Supervisor implements AutoCloseable {
     private void loop() {
         while (!closed) {
             try {
-                long wait = Math.min(TICK_MILLIS, Math.max(10, nextDue() - clock.getAsLong()));
-                if (wake.tryAcquire(wait, TimeUnit.MILLISECONDS)) {
+                if (wake.tryAcquire(pause(), TimeUnit.MILLISECONDS)) {
                     wake.drainPermits();
                 }
                 look();
@@ -121,6 +124,16 @@ final class Supervisor implements AutoCloseable {
                 LOG.log(Level.ERROR, "a pass of the supervisor failed, and is retried", e);
             }
         }
+    }
+
+    /// Milliseconds until the next pass. Components that nobody holds are watched closely, for the heap may run short.
+    long pause() {
+        if (changes.set().components().isEmpty()) {
+            return REST_MILLIS;
+        }
+        long now = clock.getAsLong();
+        long longest = lingering ? TICK_MILLIS : Math.clamp(nextHealthCheck - now, TICK_MILLIS, REST_MILLIS);
+        return Math.clamp(nextDue() - now, 10, longest);
     }
 
     private long nextDue() {
@@ -150,6 +163,7 @@ final class Supervisor implements AutoCloseable {
             }
             unloadIdle();
             evictUnderPressure();
+            lingering = !idle().isEmpty();
             long now = clock.getAsLong();
             if (now >= nextHealthCheck || now >= nextDue()) {
                 nextHealthCheck = now + config.get().health_interval_millis();

@@ -134,6 +134,26 @@ class SupervisorTest {
     }
 
     @Test
+    void it_sleeps_until_the_next_health_check_or_restart() throws Exception {
+        make(record("a", "operator"));
+        lookAfter(0);
+        assertThat(supervisor.pause()).isEqualTo(TestConfig.defaults().health_interval_millis());
+
+        ward.problems.put("a@1.0.0", "it fell");
+        lookAfter(supervisor.pause());
+
+        assertThat(supervisor.pause()).isEqualTo(DELAY);
+    }
+
+    @Test
+    void it_looks_every_second_while_a_component_lingers() throws Exception {
+        make(record("a"));
+        lookAfter(0);
+
+        assertThat(supervisor.pause()).isEqualTo(1000);
+    }
+
+    @Test
     void what_runs_well_and_is_wanted_is_left_alone() throws Exception {
         make(record("a", "operator"));
         for (int i = 0; i < 100; i++) {

@@ -79,6 +79,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     /// A lock for each publisher.
     private final Map<String, Object> following = new ConcurrentHashMap<>();
     private final List<AutoCloseable> offers = new ArrayList<>();
+    private volatile Runnable afterFollow = () -> {};
     private final ControlLoop loop = ControlLoop.adaptive("network-repository", TRY_AGAIN, this::followAll);
 
     @Activate
@@ -101,6 +102,9 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
                     store,
                     config.quota_bytes(),
                     Duration.ofSeconds(config.settle_seconds()));
+            afterFollow = replicas::changed;
+            offers.add(presence.listen(replicas::changed));
+            offers.add(statements.listen(_ -> replicas.changed()));
             offers.add(replicas.start());
         }
     }
@@ -197,6 +201,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
             }
             problems.remove(publisher);
             followed.put(publisher, statement.sequence());
+            afterFollow.run();
             LOG.log(Level.INFO, "the network uses index {0} of {1}", approved.sequence(), publisher);
             return true;
         } catch (IOException | RepositoryException | IllegalArgumentException e) {

@@ -15,7 +15,7 @@ import network.mycelium.support.loop.ControlLoop;
 
 /// Keeps this node's share of the network's bundles, whether it runs them or not: each bundle lies on more than a third
 /// of the members that live, so any third of them may vanish. Who keeps what every node works out by itself. Its own
-/// thread looks now and then, and fetches one bundle at a time.
+/// thread looks after each change, and fetches one bundle at a time.
 final class Replicas implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Replicas.class.getName());
     private static final String OWNER = "network-copies";
@@ -27,7 +27,8 @@ final class Replicas implements AutoCloseable {
     private final BundleStore store;
     private final long quota;
     private final long settleNanos;
-    private final ControlLoop loop = ControlLoop.every("copies", PERIOD, this::look);
+    private final ControlLoop loop =
+            ControlLoop.adaptive("copies", PERIOD, this::look).aligned();
     private List<String> seen = List.of();
     private long seenSince = System.nanoTime();
     /// This node's share, and of what it was worked out.
@@ -60,20 +61,25 @@ final class Replicas implements AutoCloseable {
         return this;
     }
 
+    /// The members or the bundles may have changed.
+    void changed() {
+        loop.wakeSpaced(PERIOD);
+    }
+
     /// More than a third of them, so that one is left when any third vanishes.
     static List<String> keepers(String sha256, Collection<String> members) {
         List<String> order = Rendezvous.order(sha256, members);
         return order.subList(0, Math.min(order.size(), order.size() / 3 + 1));
     }
 
-    private void look() {
+    private Duration look() {
         List<String> members = living.get();
         if (!members.equals(seen)) {
             seen = members;
             seenSince = System.nanoTime();
         }
         if (System.nanoTime() - seenSince < settleNanos) {
-            return;
+            return PERIOD;
         }
         List<BundleRef> all = bundles.get();
         if (!all.equals(offered) || !members.equals(sharedBy)) {
@@ -88,6 +94,7 @@ final class Replicas implements AutoCloseable {
                 fetch(ref);
             }
         }
+        return mine.stream().allMatch(ref -> store.contains(ref.sha256())) ? ControlLoop.RESTING : PERIOD;
     }
 
     private List<BundleRef> share(List<BundleRef> all, List<String> members) {

@@ -2,14 +2,19 @@ package network.mycelium.repository.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReplicasTest {
@@ -46,5 +51,22 @@ class ReplicasTest {
         assertThat(mine).isBetween(300, 440);
         // Only what the one that went had kept needs a new place.
         assertThat(moved).isLessThan(440);
+    }
+
+    @Test
+    @Tag("slow")
+    void a_change_ends_the_rest() throws Exception {
+        var looks = new Semaphore(0);
+        Supplier<List<String>> living = () -> {
+            looks.release();
+            return List.of();
+        };
+        try (var replicas = new Replicas("self", living, List::of, null, 0, Duration.ZERO).start()) {
+            // A whole rest is longer than the timeout.
+            for (int change = 0; change < 3; change++) {
+                assertThat(looks.tryAcquire(20, TimeUnit.SECONDS)).isTrue();
+                replicas.changed();
+            }
+        }
     }
 }

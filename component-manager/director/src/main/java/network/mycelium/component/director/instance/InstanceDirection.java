@@ -108,6 +108,16 @@ public final class InstanceDirection {
         return busy;
     }
 
+    /// See [FailureDetector#heardAt].
+    public void heardAt(long millis) {
+        detector.heardAt(millis);
+    }
+
+    /// Whether only an event can change this node's part: it has no instance, and no timeout or rollout runs.
+    public boolean isIdle(long nowMillis, List<LiveMember> heard) {
+        return held().isEmpty() && !rollouts.isUnderWay() && detector.isSettled(nowMillis, heard);
+    }
+
     /// What has yet to leave this node, which is in maintenance. From any thread.
     public List<Remaining> undrained() {
         return undrained.orElse(List.of(new Remaining("placement", false, "is being computed")));

@@ -18,6 +18,9 @@ public final class FailureDetector {
     private final Map<String, Long> givenUp = new HashMap<>();
     private static final long AWAY = -1;
 
+    /// Milliseconds; longer than the default interval of eco heartbeats.
+    private static final long OVERDUE = 3500;
+
     /// @param patience milliseconds; may change
     public FailureDetector(LongSupplier patience) {
         this.patience = patience;
@@ -46,6 +49,21 @@ public final class FailureDetector {
             return over;
         });
         return new ArrayList<>(living.values());
+    }
+
+    /// Takes all who were living as heard at this time. The caller did not look for a while, and nobody fell silent.
+    public void heardAt(long millis) {
+        living.replaceAll((peer, one) -> new LiveMember(
+                peer, one.member(), one.state(), one.roles(), one.maintained(), Math.max(millis, one.atMillis())));
+    }
+
+    /// Whether no time runs for any member: the living are those who are heard, and none is overdue or in maintenance.
+    public boolean isSettled(long nowMillis, List<LiveMember> heard) {
+        return living.size() == heard.size()
+                && heard.stream()
+                        .allMatch(one -> living.containsKey(one.peer())
+                                && !one.maintained()
+                                && nowMillis - one.atMillis() < OVERDUE);
     }
 
     private boolean isBack(String peer, long nowMillis, long patienceMillis) {

@@ -181,6 +181,12 @@ public final class Rollouts {
                 .orElse(List.of());
     }
 
+    /// Whether time alone can advance a rollout.
+    public boolean isUnderWay() {
+        return progresses.values().stream().anyMatch(RolloutProgress::isUnderWay)
+                || states.values().stream().anyMatch(state -> state.starts() > 0);
+    }
+
     /// Sees how a rollout goes that does not concern this node now, and may later.
     public void watch(Directive directive, Set<String> placed, NetworkView view) {
         directive.rollout().ifPresent(rollout -> look(directive, rollout, placed, view));

@@ -63,4 +63,33 @@ class FailureDetectorTest {
         assertThat(hasty.look(2, List.of(Members.heard(1, 2), Members.heard(2, 2)), members))
                 .hasSize(2);
     }
+
+    @Test
+    void a_member_that_fails_after_a_rest_has_the_whole_timeout() {
+        living(0, 1, 2);
+
+        detector.heardAt(29_000);
+
+        assertThat(living(30_000, 1)).contains(Members.id(2));
+        assertThat(living(39_000, 1)).contains(Members.id(2));
+        assertThat(living(39_001, 1)).containsExactly(Members.id(1));
+    }
+
+    @Test
+    void it_is_unsettled_while_a_member_is_overdue_missed_or_returning() {
+        List<LiveMember> one = List.of(Members.heard(1, 11_000));
+        living(0, 1, 2);
+        assertThat(detector.isSettled(0, List.of(Members.heard(1, 0), Members.heard(2, 0))))
+                .isTrue();
+        assertThat(detector.isSettled(4000, List.of(Members.heard(1, 4000), Members.heard(2, 0))))
+                .isFalse();
+        assertThat(detector.isSettled(11_000, one)).isFalse();
+
+        living(11_000, 1);
+        assertThat(detector.isSettled(11_000, one)).isTrue();
+
+        living(12_000, 1, 2);
+        assertThat(detector.isSettled(12_000, List.of(Members.heard(1, 12_000), Members.heard(2, 12_000))))
+                .isFalse();
+    }
 }

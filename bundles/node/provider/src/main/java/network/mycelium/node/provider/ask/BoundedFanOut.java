@@ -8,7 +8,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +37,9 @@ public final class BoundedFanOut<S, T> {
 
     private static final long STEP = Duration.ofMillis(100).toNanos();
 
+    /// How long one thread may ask the sources in turn, before each that is left gets its own. Most respond at once.
+    private static final Duration IN_TURN = Duration.ofMillis(20);
+
     private final BundleContext context;
     private final Class<S> type;
     private final Duration limit;
@@ -58,9 +64,11 @@ public final class BoundedFanOut<S, T> {
     /// The answers in the order of the sources.
     public List<Answer<T>> ask(Collection<? extends S> sources) throws InterruptedException {
         List<FutureTask<T>> tasks = new ArrayList<>();
+        List<Runnable> begun = new ArrayList<>();
         for (S source : sources) {
-            tasks.add(running.computeIfAbsent(source, this::begin));
+            tasks.add(running.computeIfAbsent(source, _ -> prepare(source, begun)));
         }
+        start(begun);
         var patience = new Patience();
         List<Answer<T>> answers = new ArrayList<>();
         int i = 0;
@@ -70,14 +78,35 @@ public final class BoundedFanOut<S, T> {
         return answers;
     }
 
-    /// Uses a platform thread: sources in an endless computation would starve all other virtual threads.
-    private FutureTask<T> begin(S source) {
+    private FutureTask<T> prepare(S source, List<Runnable> begun) {
         var task = new FutureTask<>(() -> question.ask(source));
-        Thread.ofPlatform().daemon().name(type.getSimpleName()).start(() -> {
+        begun.add(() -> {
             task.run();
             running.remove(source, task);
         });
         return task;
+    }
+
+    /// Uses platform threads: sources in an endless computation would starve all other virtual threads.
+    private void start(List<Runnable> tasks) throws InterruptedException {
+        Queue<Runnable> left = new ConcurrentLinkedQueue<>(tasks);
+        var done = new CountDownLatch(1);
+        Thread.Builder threads = Thread.ofPlatform().daemon().name(type.getSimpleName());
+        try {
+            threads.start(() -> {
+                for (Runnable task; (task = left.poll()) != null; ) {
+                    task.run();
+                    // An interrupt was meant for that source alone.
+                    var _ = Thread.interrupted();
+                }
+                done.countDown();
+            });
+            var _ = done.await(IN_TURN.toNanos(), TimeUnit.NANOSECONDS);
+        } finally {
+            for (Runnable task; (task = left.poll()) != null; ) {
+                threads.start(task);
+            }
+        }
     }
 
     /// The remaining time of the shared timeout. Time in which the host is paused does not count, because no source can

@@ -16,8 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import network.mycelium.node.setting.Metatype;
@@ -44,14 +42,13 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = Settings.class, immediate = true)
 public final class Settings {
     private static final Logger LOG = System.getLogger(Settings.class.getName());
-    private static final long POLL_MILLIS = 1_000;
 
     private final BundleContext context;
     private final ConfigurationAdmin configurations;
     private final ConfigurationStore store;
     private final SettingsFolder folder;
     private final SynchronousBundleListener bundles = this::changed;
-    private final CountDownLatch end = new CountDownLatch(1);
+    private final DirectoryWatch watch;
     private final ReentrantLock lock = new ReentrantLock();
 
     // All guarded by the lock.
@@ -72,15 +69,17 @@ public final class Settings {
         this.store = store;
         this.context = context;
         this.configurations = configurations;
-        this.folder = new SettingsFolder(Path.of(context.getProperty("mycelium.home"), "config"));
+        Path directory = Path.of(context.getProperty("mycelium.home"), "config");
+        this.folder = new SettingsFolder(directory);
+        this.watch = new DirectoryWatch(directory, Duration.ofSeconds(15), this::poll);
         apply();
         context.addBundleListener(bundles);
-        Thread.ofVirtual().name("settings").start(this::watch);
+        watch.start();
     }
 
     @Deactivate
     void deactivate() {
-        end.countDown();
+        watch.close();
         context.removeBundleListener(bundles);
     }
 
@@ -182,22 +181,10 @@ public final class Settings {
         }
     }
 
-    private void watch() {
-        try {
-            while (!end.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-                try {
-                    poll();
-                } catch (IOException | RuntimeException e) {
-                    LOG.log(Level.WARNING, "the settings in config/ cannot be read", e);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /// A file that somebody is still writing is read when it has not changed for a whole look.
-    void poll() throws IOException {
+    ///
+    /// @return whether all is applied and told, so that only another change needs a look
+    boolean poll() throws IOException {
         lock.lock();
         try {
             Map<String, String> now = folder.stamps();
@@ -207,6 +194,7 @@ public final class Settings {
             }
             seen = now;
             tell();
+            return now.equals(done) && told.containsAll(problems);
         } finally {
             lock.unlock();
         }
@@ -266,6 +254,7 @@ public final class Settings {
                     .filter(pid -> !now.values().containsKey(pid) && !now.isUnreadable(pid))
                     .forEach(this::forget);
             problems = now.problems();
+            watch.wake();
         } finally {
             lock.unlock();
         }
