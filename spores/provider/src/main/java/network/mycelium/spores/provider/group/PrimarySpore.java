@@ -56,7 +56,8 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     private final NetworkClusterView network;
     private final GroupKeeper keeper;
     private final Duration lost;
-    private final ControlLoop loop = ControlLoop.adaptive("primary spore", PERIOD, this::pass);
+    private final ControlLoop loop =
+            ControlLoop.adaptive("primary spore", PERIOD, this::pass).aligned();
     private AutoCloseable listening;
     private long nextArbitration = System.nanoTime();
 

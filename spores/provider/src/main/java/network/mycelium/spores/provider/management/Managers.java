@@ -60,7 +60,8 @@ public final class Managers implements Management, RolloutGate {
     private final Supplier<List<NodeReport>> nodes;
     private final Map<Office, Duty> duties;
     private final Map<Office, Long> said = new HashMap<>();
-    private final ControlLoop looking = ControlLoop.every("managers", PERIOD, this::pass);
+    private final ControlLoop looking =
+            ControlLoop.every("managers", PERIOD, this::pass).aligned();
     private final ControlLoop following = ControlLoop.adaptive("managers' keys", PERIOD, this::follow);
 
     private volatile Map<Office, Holder> holders = Map.of();

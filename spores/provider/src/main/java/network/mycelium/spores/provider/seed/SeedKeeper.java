@@ -27,7 +27,8 @@ public final class SeedKeeper implements HealthCheck {
 
     private final SeedSpores seeds;
     private final Neighbourhood neighbourhood;
-    private final ControlLoop loop = ControlLoop.every("seed keeper", PERIOD, () -> look(Instant.now()));
+    private final ControlLoop loop =
+            ControlLoop.every("seed keeper", PERIOD, () -> look(Instant.now())).aligned();
     private volatile SeedConfig config;
     private volatile List<KeptPlace> places = List.of();
 

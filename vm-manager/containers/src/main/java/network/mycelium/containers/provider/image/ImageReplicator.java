@@ -52,7 +52,8 @@ public final class ImageReplicator implements HealthCheck {
     private final Engine engine;
     private final Director director;
     private final DiskInventory disks;
-    private final ControlLoop loop = ControlLoop.every("containers-images", PERIOD, this::reconcile);
+    private final ControlLoop loop =
+            ControlLoop.every("containers-images", PERIOD, this::reconcile).aligned();
     /// By image. All but the problems belong to the thread.
     private final Map<String, Problem> problems = new ConcurrentHashMap<>();
 

@@ -63,7 +63,7 @@ public final class Endpoints implements AutoCloseable {
     private final Set<String> lost = new HashSet<>();
     private final Inbound inbound;
     private final ControlLoop loop =
-            ControlLoop.every("endpoints-watch", LOOK, this::watch).delayed();
+            ControlLoop.adaptive("endpoints-watch", LOOK, this::watch).delayed();
     private long retried = System.nanoTime();
     private Set<InetAddress> host = Set.of();
     private Optional<AnyPort> anyPort = Optional.empty();
@@ -80,12 +80,16 @@ public final class Endpoints implements AutoCloseable {
     }
 
     /// Looks at what is in use, and tries again for addresses that could not be had.
-    private void watch() {
-        services.values().forEach(ServiceEndpoint::look);
-        if (System.nanoTime() - retried > RETRY) {
+    private Duration watch() {
+        boolean used = false;
+        for (ServiceEndpoint endpoint : services.values()) {
+            used |= endpoint.look();
+        }
+        if (System.nanoTime() - retried >= RETRY) {
             retried = System.nanoTime();
             listenAgain();
         }
+        return used ? LOOK : Duration.ofNanos(retried + RETRY - System.nanoTime());
     }
 
     private synchronized void listenAgain() {
@@ -149,7 +153,7 @@ public final class Endpoints implements AutoCloseable {
     private ServiceEndpoint endpoint(ServiceView service) {
         ServiceEndpoint endpoint = services.get(service.key());
         if (endpoint == null) {
-            endpoint = new ServiceEndpoint(common, service);
+            endpoint = new ServiceEndpoint(common, service, () -> loop.wakeAfter(LOOK));
             lost.forEach(endpoint::lost);
             services.put(service.key(), endpoint);
         } else {

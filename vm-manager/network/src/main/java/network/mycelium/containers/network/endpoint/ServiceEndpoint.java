@@ -43,13 +43,16 @@ final class ServiceEndpoint {
 
     private final Common common;
     private final Chooser chooser;
+    private final Runnable onUse;
     private final Set<Link> links = ConcurrentHashMap.newKeySet();
     private final LongAdder failures = new LongAdder();
     private volatile long used = System.nanoTime() - USED;
     private long looked = System.nanoTime();
     private long changes;
 
-    ServiceEndpoint(Common common, ServiceView service) {
+    /// @param onUse called for each client, after which [#look] is needed again
+    ServiceEndpoint(Common common, ServiceView service, Runnable onUse) {
+        this.onUse = onUse;
         this.common = common;
         this.chooser = new Chooser(common.settings().node(), service);
     }
@@ -136,6 +139,7 @@ final class ServiceEndpoint {
                     "Access to %s is denied for this client".formatted(service().key()));
         }
         used = System.nanoTime();
+        onUse.run();
         IOException last =
                 new IOException("%s has no ready replica".formatted(service().key()));
         for (int round = 0; ; round++) {
@@ -241,12 +245,15 @@ final class ServiceEndpoint {
     }
 
     /// Called often: looks at the health of its replicas when it is time, if anybody uses the service.
-    void look() {
+    ///
+    /// @return whether the service is in use
+    boolean look() {
         long now = System.nanoTime();
         if (now - looked >= service().policy().healthInterval().toNanos() && now - used < USED) {
             looked = now;
             checkHealth();
         }
+        return now - used < USED;
     }
 
     /// Looks at each replica that new connections may go to, so that one that failed comes back.

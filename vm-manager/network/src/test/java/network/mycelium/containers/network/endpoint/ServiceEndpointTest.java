@@ -2,8 +2,13 @@ package network.mycelium.containers.network.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
@@ -13,8 +18,9 @@ import org.junit.jupiter.api.Test;
 class ServiceEndpointTest {
     private static final Replica OLD = Replica.elsewhere("web-1", "b", 1);
 
-    private final ServiceEndpoint endpoint =
-            new ServiceEndpoint(new Common(EndpointSettings.of("a"), null, null, null, null), service(OLD));
+    private final AtomicInteger uses = new AtomicInteger();
+    private final ServiceEndpoint endpoint = new ServiceEndpoint(
+            new Common(EndpointSettings.of("a"), null, null, null, null), service(OLD), uses::incrementAndGet);
 
     private static ServiceView service(Replica replica) {
         return Lab.service(Lab.address("127.96.0.5"), 80, 80, EndpointPolicy.DEFAULT, replica);
@@ -36,5 +42,20 @@ class ServiceEndpointTest {
     void a_connection_to_a_lost_node_is_reset() {
         endpoint.lost("b");
         assertThat(carry()).startsWith("reset");
+    }
+
+    @Test
+    void it_needs_no_look_until_a_client_comes() throws IOException {
+        assertThat(endpoint.look()).isFalse();
+        var request = new Request(
+                endpoint.service().ports().getFirst(),
+                Optional.empty(),
+                new Access.Source("a", "", true),
+                new InetSocketAddress(0));
+
+        endpoint.reach(request, (_, _, _) -> "connected");
+
+        assertThat(uses).hasValue(1);
+        assertThat(endpoint.look()).isTrue();
     }
 }
