@@ -24,6 +24,8 @@ final class LogSegment {
     /// How much of zeros is written ahead: bytes that are there already are synced several times as fast.
     static final int AHEAD = 512 << 10;
 
+    private static final int PAGE = 4096;
+
     private final String name;
     private final long first;
     private final long salt;
@@ -240,7 +242,8 @@ final class LogSegment {
             flush(buffer, written);
             if (at >= allocated) {
                 allocated = at;
-                allocate(buffer, at, ahead);
+                // A small log stays small.
+                allocate(buffer, at, Math.min(ahead, Math.max(PAGE, at)), at - end);
             }
         } catch (IOException e) {
             takeBack(e);
@@ -291,14 +294,18 @@ final class LogSegment {
     }
 
     /// Zeros for what comes next. Where there is no room for them, there is none.
-    private void allocate(ByteBuffer buffer, int from, int ahead) {
-        buffer.clear();
+    /// They are written in pieces of an append's size: Linux caches a large write as one unit,
+    /// which each later append
+    /// makes dirty as a whole.
+    private void allocate(ByteBuffer buffer, int from, int ahead, int appended) {
+        int piece = Math.min(buffer.capacity(), Math.max(PAGE, Integer.highestOneBit(appended)));
+        buffer.clear().limit(piece);
         while (buffer.hasRemaining()) {
             buffer.put((byte) 0);
         }
         try {
-            for (int done = 0; done < ahead; done += buffer.capacity()) {
-                file.write(buffer.rewind().limit(Math.min(buffer.capacity(), ahead - done)), from + done);
+            for (int done = 0; done < ahead; done += piece) {
+                file.write(buffer.rewind().limit(Math.min(piece, ahead - done)), from + done);
                 allocated = (long) from + done + buffer.limit();
             }
         } catch (IOException e) {
