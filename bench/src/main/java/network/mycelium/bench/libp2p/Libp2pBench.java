@@ -274,14 +274,15 @@ public final class Libp2pBench {
     private void idle() throws IOException, InterruptedException {
         int count = 2_000;
         try (PeerProcess server = start(Implementation.MYCELIUM);
-                // Two thousand nodes in one process.
+                // Four thousand nodes in one process.
                 PeerProcess client = start(Implementation.MYCELIUM, "512m")) {
-            client.ask("idle", "address", server.address(), "count", 50);
+            // The first ones have the server's code compiled, which takes 14 MB however many follow.
+            client.ask("idle", "address", server.address(), "count", count);
             double before = settledRss(server);
             client.ask("idle", "address", server.address(), "count", count);
             double after = settledRss(server);
             int open = server.askObject("usage").getInt("connections");
-            if (open != count + 50) {
+            if (open != 2 * count) {
                 throw new IOException("Only " + open + " connections are open");
             }
             add(Implementation.MYCELIUM, "RSS per idle connection of 2,000", "KB", (after - before) / 1e3 / count);
