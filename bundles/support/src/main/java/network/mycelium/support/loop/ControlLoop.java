@@ -170,15 +170,18 @@ public final class ControlLoop implements AutoCloseable {
         }
     }
 
+    /// The wait that [#aligned] would make of a period, for a pass that aligns only some of its waits.
+    public Duration untilMultipleOf(Duration period) {
+        return Duration.ofNanos(shortened(nanos(period)));
+    }
+
     private long shortened(long wait) {
-        return aligned && wait > 0 && wait < UNTIL_WOKEN.toNanos()
-                ? wait - Math.floorMod(clock.epochNanos(), wait)
-                : wait;
+        return wait > 0 && wait < UNTIL_WOKEN.toNanos() ? wait - Math.floorMod(clock.epochNanos(), wait) : wait;
     }
 
     private void await(long wait) {
         // The wall clock is read first, so that an aligned wait never ends just before its multiple.
-        long length = shortened(wait);
+        long length = aligned ? shortened(wait) : wait;
         // Requests for a later time then need not wake the thread.
         due.accumulateAndGet(now() + length, Math::min);
         while (true) {

@@ -14,6 +14,7 @@ import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
+import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.rate.Backoff;
 
 /// Looks after the components on one thread: restarts those that fail, with a growing delay; falls back to the
@@ -129,7 +130,7 @@ final class Supervisor implements AutoCloseable {
     /// Milliseconds until the next pass. Components that nobody holds are watched closely, for the heap may run short.
     long pause() {
         if (changes.set().components().isEmpty()) {
-            return REST_MILLIS;
+            return ControlLoop.RESTING.toMillis();
         }
         long now = clock.getAsLong();
         long longest = lingering ? TICK_MILLIS : Math.clamp(nextHealthCheck - now, TICK_MILLIS, REST_MILLIS);

@@ -126,7 +126,8 @@ public final class CoreFramework {
                             },
                             "mycelium-stop"));
             boundStop(framework);
-            Thread.ofVirtual().name("core-end").start(() -> awaitEnd(framework));
+            // Each timed wait of a virtual thread on a monitor wakes four other threads.
+            Thread.ofPlatform().daemon().name("core-end").start(() -> awaitEnd(framework));
             bundles.await();
             if (!awaitStarted(framework)) {
                 return ExitCode.OK;

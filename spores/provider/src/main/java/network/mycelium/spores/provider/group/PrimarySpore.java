@@ -122,7 +122,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     private void arbitrate() {
         EpochArbiter place = arbiter;
         long now = System.nanoTime();
-        if (place == null || now - nextArbitration < 0 || !network.isOperator() || !keeper.isLost(lost)) {
+        if (place == null || now - nextArbitration < 0 || !keeper.isLost(lost) || !network.isOperator()) {
             return;
         }
         nextArbitration = now + AGAIN.toNanos();

@@ -52,6 +52,7 @@ public final class Services {
     private static final Logger LOG = System.getLogger(Services.class.getName());
     /// Changes are told; this is for what nobody tells.
     private static final long LOOK_MILLIS = 1_000;
+    private static final long IDLE_MILLIS = 5_000;
 
     final ImportedServices imports;
     /// Called after this network's services changed.
@@ -142,7 +143,9 @@ public final class Services {
                 } catch (RuntimeException e) {
                     LOG.log(Level.WARNING, "Services were not updated", e);
                 }
-                if (news.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                // Without a service, there is nothing to poll, and an event announces the first.
+                boolean idle = served.get().isEmpty() && imports.views().isEmpty();
+                if (news.tryAcquire(idle ? IDLE_MILLIS : LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
                     news.drainPermits();
                 }
             }

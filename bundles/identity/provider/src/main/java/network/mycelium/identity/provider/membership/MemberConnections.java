@@ -107,7 +107,7 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
         if (reachable < others.size()) {
             return eco.getAsBoolean() ? ECO_PERIOD : PERIOD;
         }
-        return ControlLoop.RESTING;
+        return loop.untilMultipleOf(ControlLoop.RESTING);
     }
 
     private List<Member> missing(List<Member> others, Set<PeerId> wanted, Set<PeerId> living) {

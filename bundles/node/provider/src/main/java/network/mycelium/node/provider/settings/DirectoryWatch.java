@@ -27,7 +27,7 @@ final class DirectoryWatch implements AutoCloseable {
     private final Duration resting;
     private final Callable<Boolean> reader;
     private final ControlLoop loop =
-            ControlLoop.adaptive("settings", POLL, this::pass).delayed();
+            ControlLoop.adaptive("settings", POLL, this::step).delayed();
 
     /// Guarded by this. Created by the first pass, so that the boot does not wait for it.
     private WatchService service;
@@ -48,6 +48,12 @@ final class DirectoryWatch implements AutoCloseable {
     /// Has the directory read within a second.
     void wake() {
         loop.wakeSpaced(POLL);
+    }
+
+    /// Two reads of a file that is being written are a whole second apart, so only the rest is aligned.
+    private Duration step() throws Exception {
+        Duration wait = pass();
+        return wait.equals(POLL) ? POLL : loop.untilMultipleOf(wait);
     }
 
     /// @return the wait for the next pass
