@@ -38,7 +38,7 @@ final class SmallMachine implements AutoCloseable {
     }
 
     private static String run(Object... command) throws Exception {
-        return InstalledDistribution.execute(Map.of(), command).ok().out();
+        return InstalledDistribution.execute(Map.of(), command).ok().output();
     }
 
     /// What the node's command line begins with. The node gets the JVM options that a user's would.

@@ -1,9 +1,9 @@
 package network.mycelium.libp2p.provider.yamux;
 
 import java.io.IOException;
-/// The frame header of hashicorp/yamux spec.md: version, type, flags, stream, length; big-endian, twelve bytes.
 import network.mycelium.libp2p.provider.channel.Wire;
 
+/// The frame header of hashicorp/yamux spec.md: version, type, flags, stream, length; big-endian, twelve bytes.
 final class Frame {
     static final int HEADER = 12;
 

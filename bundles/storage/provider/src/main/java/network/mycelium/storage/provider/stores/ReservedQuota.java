@@ -11,6 +11,9 @@ import network.mycelium.storage.StorageFullException;
 /// What a store may take of the node's disk, reserved while it is open: so all quotas together promise no more
 /// than there is. Used under the lock of the registry.
 final class ReservedQuota implements AutoCloseable {
+    private static final long SMALL_DISK = 4L << 30;
+    private static final int SMALL_SHARE = 64;
+
     private final StoreFolder folder;
     private final Resources resources;
     /// Null while nothing is reserved.
@@ -19,6 +22,15 @@ final class ReservedQuota implements AutoCloseable {
     ReservedQuota(StoreFolder folder, Resources resources) {
         this.folder = folder;
         this.resources = resources;
+    }
+
+    /// What a store reserves. The quotas that bundles give their logs are limits that they rarely reach, and a few of
+    /// them exceed a small disk, on which such a log therefore reserves only a share.
+    ///
+    /// @param disk the size of the file system; 0 if it is unknown
+    static long bytes(StoreFolder.Description store, long disk) {
+        boolean shared = disk > 0 && disk < SMALL_DISK && store.kind().equals("log") && store.operatorQuota() == 0;
+        return shared ? Math.min(store.quota(), disk / SMALL_SHARE) : store.effective();
     }
 
     /// Of a store that holds something already: it opens in any case, for what is there must be had.

@@ -3,6 +3,7 @@ package network.mycelium.storage.provider.stores;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -64,6 +65,15 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
         this.resources = resources;
     }
 
+    /// The size of the file system that has the stores, or will have them.
+    private long diskBytes() {
+        Path existing = root.toAbsolutePath();
+        while (!Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        return existing.toFile().getTotalSpace();
+    }
+
     private static String key(StoreFolder folder) {
         return folder.bundle() + "/" + folder.name();
     }
@@ -115,10 +125,11 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
             }
             var described = new StoreFolder.Description(kind, quota, before.operatorQuota());
             var reserved = new ReservedQuota(folder, resources.get());
+            long bytes = ReservedQuota.bytes(described, diskBytes());
             if (before.kind().isEmpty()) {
-                reserved.take(described.effective());
+                reserved.take(bytes);
             } else {
-                reserved.takeOrWarn(described.effective());
+                reserved.takeOrWarn(bytes);
             }
             return open(owner, folder, title, described, opening, reserved);
         } catch (IOException e) {
