@@ -39,7 +39,8 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
 
     private final Instant started = Instant.now();
     private final long origin = started.toEpochMilli();
-    private final long originNanos = System.nanoTime() - started.getNano() % 1_000_000;
+    private final long originNanos = System.nanoTime()
+            - Duration.between(Instant.ofEpochMilli(origin), started).toNanos();
     private final Host host;
     private final AuditHeads heads;
     private final Roster roster;
