@@ -222,7 +222,7 @@ final class Membership implements AutoCloseable {
         presence.membersChanged();
         renewal.changed();
         connections.changed();
-        exchange.changed();
+        exchange.documentsChanged();
         host.connections().stream()
                 .map(Connection::peer)
                 .filter(documents::isFormer)

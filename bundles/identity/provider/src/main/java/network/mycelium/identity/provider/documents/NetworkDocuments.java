@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,6 +70,7 @@ public final class NetworkDocuments {
     private final Announcements announcements = new Announcements();
     private volatile Consumer<PeerId> forger = peer -> {};
     private volatile Topic topic;
+    private final AtomicLong arrivals = new AtomicLong();
 
     /// @param clocks of the members that are connected, in milliseconds
     public NetworkDocuments(
@@ -177,6 +179,7 @@ public final class NetworkDocuments {
             }
         }
         if (outcome instanceof Outcome.Kept) {
+            arrivals.incrementAndGet();
             tell(changes);
         }
         return outcome;
@@ -219,6 +222,7 @@ public final class NetworkDocuments {
                 changes = shown.changes();
             }
             if (!news.isEmpty()) {
+                arrivals.incrementAndGet();
                 tell(changes);
             }
         }
@@ -364,6 +368,11 @@ public final class NetworkDocuments {
             changes = shown.changes();
         }
         tell(changes);
+    }
+
+    /// Grows whenever new documents were stored.
+    public long arrivals() {
+        return arrivals.get();
     }
 
     /// Called now and then.

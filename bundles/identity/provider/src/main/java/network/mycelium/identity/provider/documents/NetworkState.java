@@ -19,12 +19,16 @@ final class NetworkState {
     /// Of the node's own running time, that a charter must have been followed.
     static final Duration UNTIL_PINNED = Duration.ofDays(30);
 
+    /// How much running time is counted before it is stored. A restart loses it, which only delays the pin.
+    private static final Duration UNSAVED = Duration.ofMinutes(10);
+
     private static final int MAX_SIZE = 1 << 10;
 
     private final DocumentFile file;
     private Pin pin;
     private Pin followed;
     private long followedMillis;
+    private long savedMillis;
     private long onceForgotten;
     private long codeChecked;
     private String memberId;
@@ -115,6 +119,7 @@ final class NetworkState {
     /// @param path the charters that hold, the last of them last
     /// @return the charter that is to be pinned now
     Optional<Pin> follow(List<Pin> path, Duration ran) throws IOException {
+        Pin before = followed;
         if (followed == null || !path.contains(followed)) {
             followed = path.getLast();
             followedMillis = 0;
@@ -129,7 +134,11 @@ final class NetworkState {
             followed = path.getLast();
             followedMillis = 0;
         }
-        save();
+        if (ripe.isPresent()
+                || !followed.equals(before)
+                || Math.abs(followedMillis - savedMillis) >= UNSAVED.toMillis()) {
+            save();
+        }
         return ripe;
     }
 
@@ -148,5 +157,6 @@ final class NetworkState {
                 .varint(4, onceForgotten)
                 .varint(5, codeChecked)
                 .toBytes()));
+        savedMillis = followedMillis;
     }
 }

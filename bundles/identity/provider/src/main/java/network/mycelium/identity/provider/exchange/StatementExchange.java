@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import network.mycelium.identity.core.document.Item;
@@ -57,6 +58,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
             .aligned();
     private final SyncSchedule schedule = new SyncSchedule();
     private final BooleanSupplier eco;
+    private final AtomicLong arrivals = new AtomicLong();
     /// Peers that are being compared with because they know more.
     private final Set<PeerId> asked = ConcurrentHashMap.newKeySet();
 
@@ -83,8 +85,15 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
         return this;
     }
 
-    /// The documents have changed, and gossip may have missed a neighbour.
-    public void changed() {
+    /// Something may have changed. Gossip may have missed a neighbour if it is a new document, and not only the time.
+    public void documentsChanged() {
+        long now = documents.arrivals();
+        if (arrivals.getAndSet(now) != now) {
+            changed();
+        }
+    }
+
+    private void changed() {
         schedule.unsettle();
         loop.wakeAfter(SyncSchedule.ACTIVE);
     }

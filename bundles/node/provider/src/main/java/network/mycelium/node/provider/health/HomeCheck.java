@@ -7,9 +7,12 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import network.mycelium.node.health.HealthCheck;
 
@@ -18,6 +21,11 @@ public final class HomeCheck implements HealthCheck {
     private static final long MIN_FREE = 100L << 20;
     private static final int MAX_NAMED = 10;
     private static final List<String> WRITTEN = List.of("config", "state", "data", "log", "work");
+
+    private static final Duration REWRITE = Duration.ofHours(1);
+
+    /// When each directory was last written to, by [System#nanoTime].
+    private final Map<Path, Long> written = new ConcurrentHashMap<>();
 
     private final Path home;
     private final long least;
@@ -72,10 +80,17 @@ public final class HomeCheck implements HealthCheck {
     }
 
     /// By writing: the superuser may write whatever the permissions say, but not on a disk that is read-only.
-    private static Optional<String> writeFailure(Path folder) {
+    /// A write wears a flash card, so after one that succeeded the kernel is only asked for an hour.
+    private Optional<String> writeFailure(Path folder) {
+        Long last = written.remove(folder);
+        if (last != null && System.nanoTime() - last < REWRITE.toNanos() && Files.isWritable(folder)) {
+            written.put(folder, last);
+            return Optional.empty();
+        }
         try {
             if (Files.exists(folder)) {
                 Files.delete(Files.createTempFile(folder, ".health-", ".tmp"));
+                written.put(folder, System.nanoTime());
             }
             return Optional.empty();
         } catch (AccessDeniedException e) {
