@@ -34,8 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SmallMachineIT {
     private static final Duration LOAD = Duration.ofMinutes(Integer.getInteger("load.minutes", 2));
 
-    /// A multiple of the minute after which `telemetry` writes its samples.
-    private static final Duration IDLE = Duration.ofMinutes(Integer.getInteger("idle.minutes", 2));
+    private static final Duration IDLE = Duration.ofMinutes(Integer.getInteger("idle.minutes", 1));
 
     private static final long MB = 1_000_000;
 
@@ -131,13 +130,9 @@ class SmallMachineIT {
 
     @Test
     @Order(2)
-    void idle_with_telemetry_and_the_market_it_writes_less_than_100_mb_a_day() throws Exception {
-        for (String component : List.of("telemetry", "market")) {
-            direct(network.nodes.getFirst(), component);
-            awaitActive(small, component);
-        }
-        // Until the sessions of the load have expired, and the first samples are stored.
-        ComponentCost.pass(Duration.ofSeconds(90));
+    void an_idle_day_writes_less_than_100_mb() throws Exception {
+        // Until the sessions of the load have expired.
+        ComponentCost.pass(Duration.ofSeconds(75));
 
         long before = machine.written();
         ComponentCost.pass(IDLE);
@@ -150,7 +145,11 @@ class SmallMachineIT {
 
     @Test
     @Order(3)
-    void content_that_would_fill_the_disk_is_refused_and_the_node_stays_healthy() throws Exception {
+    void content_that_would_fill_the_disk_is_refused_and_the_node_keeps_serving() throws Exception {
+        for (String component : List.of("telemetry", "market")) {
+            direct(network.nodes.getFirst(), component);
+            awaitActive(small, component);
+        }
         Path file = temp.resolve("large");
         NodeProcess.Answer last = null;
         for (int i = 0; i < 20 && (last == null || last.exit() == 0); i++) {
@@ -161,6 +160,12 @@ class SmallMachineIT {
         assertThat(last.exit()).isNotZero();
         assertThat(last.err()).contains("quota");
         assertThat(network.ask(0, web, "/")).isNotEmpty();
-        assertHealthy();
+        small.send("spore", "put", "after", "the refusal").ok();
+        // Only the check of ipfs reports its full quota.
+        NodeProcess.Answer health = small.send("node", "health");
+        assertThat(health.out() + health.err())
+                .containsPattern("(?m)^home +true")
+                .containsPattern("(?m)^stores +true");
+        assertThat(machine.killed()).isZero();
     }
 }

@@ -57,8 +57,8 @@ class WrongClockIT {
             awaitActive(pi, "telemetry");
             awaitAlive(founder, "pi");
             awaitAlive(pi, "founder");
-            await().untilAsserted(
-                            () -> assertThat(pi.send("node", "health").out()).contains("this node's clock is"));
+            await().untilAsserted(() ->
+                    assertThat(pi.send("node", "health").toString()).contains("this node's clock is"));
             direct(founder, "greeter");
             awaitActive(pi, "greeter");
             founder.send("spore", "put", "year", "1970").ok();
