@@ -161,11 +161,10 @@ class SmallMachineIT {
         assertThat(last.err()).contains("quota");
         assertThat(network.ask(0, web, "/")).isNotEmpty();
         small.send("spore", "put", "after", "the refusal").ok();
-        // Only the check of ipfs reports its full quota.
-        NodeProcess.Answer health = small.send("node", "health");
-        assertThat(health.out() + health.err())
-                .containsPattern("(?m)^home +true")
-                .containsPattern("(?m)^stores +true");
+        // Only ipfs has a problem, with its full quota.
+        assertThat(small.send("node", "health").toString())
+                .contains("check: ipfs")
+                .doesNotContain("check: home", "check: stores");
         assertThat(machine.killed()).isZero();
     }
 }

@@ -47,7 +47,7 @@ class WrongClockIT {
                 direct(founder, component);
                 awaitActive(before, component);
             }
-            awaitVoters(founder, 1);
+            awaitVoters(founder, 2);
             before.kill();
 
             clock.set(Duration.between(Instant.now(), Instant.EPOCH.plusSeconds(20)));
