@@ -205,7 +205,7 @@ class DistributionUpdateIT {
             direct(node, "distribution@6.0.0");
             assertThat(awaitStatus(node, installed() + " installed failed").getString("detail"))
                     .contains("only for linux-m68k");
-            assertThat(node.send("node", "health").out()).contains("distribution 6.0.0 is rejected");
+            assertThat(node.send("node", "health").err()).contains("distribution 6.0.0 is rejected");
 
             publish(node, archives.portable("7.0.0", "identity-"));
             direct(node, "distribution@7.0.0");
