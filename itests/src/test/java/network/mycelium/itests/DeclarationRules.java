@@ -20,11 +20,11 @@ final class DeclarationRules {
     /// Add a verb here when a summary needs it.
     private static final Set<String> VERBS = Set.of("""
             acknowledge add admit allow apply assign attach become block cast change check choose close co-sign
-            collect compact compare confirm connect copy create define delete download drain end enlarge evaluate
-            extend forecast free hold import join keep leave lift list live-migrate load look make manage mark measure
-            move offer pause print propose publish read readmit record recover release remove rename replace require
-            restart restore resume revoke run save schedule search set show sign silence start stop store submit test
-            transfer unload update upgrade upload verify write
+            collect compact compare confirm connect convert copy create define delete download drain end enlarge
+            evaluate extend forecast free hold import join keep leave lift list live-migrate load look make manage
+            mark measure move offer pause print propose publish read readmit record recover release remove rename
+            replace require restart restore resume revoke run save schedule search set show sign silence start stop
+            store submit test transfer try unload update upgrade upload verify write
             """.strip().split("\\s+"));
 
     private static final int MAX_SUMMARY = 80;
