@@ -30,8 +30,18 @@ class SwimMessagesTest {
     private static final Schema SCHEMA = Schema.of("mycelium/identity/v1/swim.proto");
     private static final byte[] NO_TYPE = {};
     private static final Version VERSION = new Version(7, 2);
-    private static final Set<String> FIELDS =
-            Set.of("sum", "alive", "suspected", "want", "want_suspected", "ask", "heard", "sums", "held", "audit_head");
+    private static final Set<String> FIELDS = Set.of(
+            "sum",
+            "pace",
+            "alive",
+            "suspected",
+            "want",
+            "want_suspected",
+            "ask",
+            "heard",
+            "sums",
+            "held",
+            "audit_head");
 
     private record Read(Message message, Piggyback aside) {}
 
@@ -43,6 +53,7 @@ class SwimMessagesTest {
         var messages = new RandomMessages(random)
                 .where("Alive.word", envelopes(Alive.DOMAIN))
                 .where("Suspicion.confirmations", envelopes(Suspicion.DOMAIN))
+                .where("SwimMessage.pace", any -> 1 + any.nextInt(2))
                 .where("SwimMessage.want", RandomMessages.bytes(3 * Long.BYTES))
                 .where("SwimMessage.want_suspected", RandomMessages.bytes(Long.BYTES))
                 .where("SwimMessage.sums", RandomMessages.bytes(Message.PARTS * Long.BYTES));
@@ -61,7 +72,7 @@ class SwimMessagesTest {
     void messages_of_each_kind_follow_their_schema() throws Exception {
         assertThat(SCHEMA.objections()).isEmpty();
         var random = new Random(Seeds.first());
-        compare(random, Set.of("sum", "audit_head"));
+        compare(random, Set.of("sum", "pace", "audit_head"));
         compare(random, Set.of("alive", "suspected"));
         compare(random, Set.of("want", "want_suspected"));
         compare(random, Set.of("ask"));

@@ -130,14 +130,16 @@ public final class Codec {
         if (others.isEmpty()) {
             return new Beat(sum, pace);
         }
-        if (others.size() > 1 || sum != 0) {
+        if (others.size() > 1 || sum != 0 || pace != Pace.NORMAL) {
             throw new IllegalArgumentException("A message is of more than one kind");
         }
         return others.getFirst();
     }
 
-    /// A value of a later version is not accepted, so the link keeps the normal interval.
     private static Pace pace(long value) {
+        if (value < 0 || value > 2) {
+            throw new IllegalArgumentException("There is no pace " + value);
+        }
         return value == 1 ? Pace.ECO : value == 2 ? Pace.ACCEPTED : Pace.NORMAL;
     }
 
