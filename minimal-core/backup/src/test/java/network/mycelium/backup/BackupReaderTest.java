@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,6 +69,7 @@ class BackupReaderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void one_that_is_cut_off_anywhere_is_refused(boolean locked) throws IOException {
         Optional<char[]> passphrase = locked ? Backups.SECRET : Backups.PLAIN;
         Backups.write(file, passphrase);
@@ -86,6 +88,7 @@ class BackupReaderTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
+    @Tag("slow")
     void a_bit_that_is_flipped_changes_no_file(boolean locked) throws IOException {
         Optional<char[]> passphrase = locked ? Backups.SECRET : Backups.PLAIN;
         Manifest written = Backups.write(file, passphrase);

@@ -15,6 +15,7 @@ import network.mycelium.ipfs.core.Block;
 import network.mycelium.libp2p.multiformats.Cid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class ExchangeTest {
     }
 
     @Test
+    @Tag("slow")
     void a_hundred_megabytes_that_are_expected_come_in_order() throws IOException {
         List<Block> all = new ArrayList<>();
         for (int i = 0; i < 100; i++) {

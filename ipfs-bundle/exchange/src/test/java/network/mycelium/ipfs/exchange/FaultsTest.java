@@ -23,6 +23,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class FaultsTest {
     }
 
     @Test
+    @Tag("slow")
     void bytes_that_do_not_hash_are_never_stored_and_whoever_sends_them_is_noted() throws Exception {
         try (var b = new TestPeer(temp, TestPeer.NONE);
                 var liar = new HostilePeer(FaultsTest::lie)) {

@@ -28,6 +28,7 @@ import network.mycelium.node.health.HealthCheck.Problem;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -107,6 +108,7 @@ class IpfsNodeTest {
     }
 
     @Test
+    @Tag("slow")
     void a_scrub_finds_what_is_damaged_and_gets_it_from_others() throws Exception {
         byte[] content = new byte[100_000];
         new Random(2).nextBytes(content);

@@ -26,6 +26,7 @@ import network.mycelium.node.command.Access;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
 import network.mycelium.storage.provider.stores.TestStores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class NetworkReplicasTest {
     }
 
     @Test
+    @Tag("slow")
     void what_is_pinned_in_a_network_of_one_node_is_told_to_lack_replicas() throws Exception {
         try (var network = new MemoryNetwork(1, Conditions.LOCAL);
                 var node = new TestNode(network, folder.resolve("node"));

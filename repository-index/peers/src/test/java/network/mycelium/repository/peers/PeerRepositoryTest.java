@@ -30,6 +30,7 @@ import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -181,6 +182,7 @@ class PeerRepositoryTest {
     }
 
     @Test
+    @Tag("slow")
     void one_that_makes_no_sense_or_that_nobody_has_is_told_and_stops_no_other() throws Exception {
         Node first = new Node();
         Node second = new Node();

@@ -25,6 +25,7 @@ import network.mycelium.testkit.images.LayoutMaker;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class TagsAndCopiesTest {
     }
 
     @Test
+    @Tag("slow")
     void a_registry_that_gives_no_answer_is_reported_and_no_ordinary_member_stands_in() throws IOException {
         Digest old = publish("old");
         Images operator = node();

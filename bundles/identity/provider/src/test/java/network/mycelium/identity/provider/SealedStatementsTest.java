@@ -20,6 +20,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.sealed.SealedRequests;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -173,6 +174,7 @@ class SealedStatementsTest extends TestNodes {
     }
 
     @Test
+    @Tag("slow")
     void what_was_withdrawn_is_gone_everywhere() throws Exception {
         TestNode founder = founder();
         TestNode member = joined(founder, "member", Access.STANDARD);

@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class UdpProtocolsTest {
     private static final Duration LIFETIME = Duration.ofMinutes(10);
-    private static final Mapping GRANTED =
-            new Mapping(new InetSocketAddress("192.0.2.1", 5000), Duration.ofMinutes(2));
+    private static final Mapping GRANTED = new Mapping(new InetSocketAddress("192.0.2.1", 5000), Duration.ofMinutes(2));
 
     private final MockRouter router = new MockRouter();
     private final UdpExchange patient = exchange(Duration.ofSeconds(10));

@@ -50,6 +50,7 @@ class PassphraseTest {
     }
 
     @Test
+    @Tag("slow")
     void a_locked_key_that_was_changed_is_refused() throws IOException {
         Path file = temp.resolve("node.key");
         KeyFile.readOrMake(file, RIGHT);

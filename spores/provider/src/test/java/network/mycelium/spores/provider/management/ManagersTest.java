@@ -18,6 +18,7 @@ import network.mycelium.component.Management.State;
 import network.mycelium.spores.provider.client.TestClients;
 import network.mycelium.spores.provider.management.Managers.Holder;
 import network.mycelium.spores.provider.raft.TestGroup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class ManagersTest {
     }
 
     @Test
+    @Tag("slow")
     void each_has_an_office_and_another_one_takes_that_of_who_dies() throws Exception {
         try (var group = new TestGroup(folder, 3)) {
             List<Managers> all = new ArrayList<>();

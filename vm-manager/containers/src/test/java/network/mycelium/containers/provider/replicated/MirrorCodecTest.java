@@ -15,6 +15,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
 import network.mycelium.testing.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,6 +36,7 @@ class MirrorCodecTest {
             new Request.Extent(5, -1, new byte[CopyFile.EXTENT]));
 
     @Test
+    @Tag("slow")
     void messages_are_read_as_they_were_written() throws IOException {
         for (Request request : REQUESTS) {
             byte[] message = MirrorCodec.encode(request);

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -173,6 +174,7 @@ class GuestLinkTest {
 
     /// The firmware of QEMU's network cards asks for an address before anything is installed.
     @Test
+    @Tag("slow")
     void a_real_machine_configures_itself() throws Exception {
         Path firmware = Path.of("/usr/lib/ipxe/qemu/pxe-virtio.rom");
         assumeTrue(Files.exists(firmware), "ipxe-qemu is missing; scripts/test-needs installs it");

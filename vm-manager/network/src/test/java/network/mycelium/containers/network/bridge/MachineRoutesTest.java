@@ -16,6 +16,7 @@ import java.util.List;
 import network.mycelium.testkit.hosts.Host;
 import network.mycelium.testkit.hosts.Laboratory;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +106,7 @@ class MachineRoutesTest {
     }
 
     @Test
+    @Tag("slow")
     void containers_reach_a_machine_and_it_reaches_the_world() throws Exception {
         try (var lab = new MachineLab(folder, 2, 1500)) {
             echo(lab.machine());

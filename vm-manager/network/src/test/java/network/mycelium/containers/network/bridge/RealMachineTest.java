@@ -25,6 +25,7 @@ import network.mycelium.containers.machines.link.Tun;
 import network.mycelium.testing.TestGuest;
 import network.mycelium.testkit.hosts.Host;
 import network.mycelium.testkit.hosts.Laboratory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,7 @@ class RealMachineTest {
     Path folder;
 
     @Test
+    @Tag("slow")
     void it_goes_on_while_its_node_restarts() throws Exception {
         assumeTrue(Laboratory.missing().isEmpty(), () -> Laboratory.missing().orElse(""));
         Path guest = TestGuest.directory();

@@ -34,6 +34,7 @@ class MachinesTest {
     }
 
     @Test
+    @Tag("slow")
     void a_machine_runs_on_without_its_node_is_taken_over_and_ends_by_its_button() throws Exception {
         try (var lab = new Lab(folder)) {
             runs(lab);

@@ -14,6 +14,7 @@ import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.record.PeerRecord;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PeerBookTest {
@@ -74,6 +75,7 @@ class PeerBookTest {
     }
 
     @Test
+    @Tag("slow")
     void bytes_are_given_back_with_the_entry() {
         List<Multiaddr> many = new ArrayList<>();
         for (int i = 1; i < 33; i++) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class FirstIndexTest {
     }
 
     @Test
+    @Tag("slow")
     void neither_waits_for_the_other() throws Exception {
         List<URL> jars = new ArrayList<>();
         for (String jar : System.getProperty("java.class.path").split(File.pathSeparator)) {
