@@ -203,9 +203,9 @@ public final class CoreFramework {
         return root == failure ? failure.getMessage() : failure.getMessage() + ": " + root.getMessage();
     }
 
-    /// Over the socket, or at this terminal.
+    /// Over the socket, or at this terminal. A bundle that requests a restart during the boot removes the socket.
     private boolean canBeSpokenTo() {
-        return options.interactive() || Files.exists(control());
+        return options.interactive() || Files.exists(control()) || choice.restarts();
     }
 
     private String wanting(List<String> down, List<String> missing) {

@@ -84,7 +84,12 @@ public final class CoreChoice {
 
     /// Whether a core starts when the one that runs has ended: one to be tried, or the same once more.
     public boolean goesOn() {
-        return Files.exists(state("core-next")) || Files.exists(restart());
+        return Files.exists(state("core-next")) || restarts();
+    }
+
+    /// Whether a bundle has requested a restart.
+    public boolean restarts() {
+        return Files.exists(restart());
     }
 
     /// The core on trial has come up.
