@@ -218,7 +218,7 @@ class DistributionUpdateIT {
     }
 
     @Test
-    void containers_serve_again_from_the_new_slot() throws Exception {
+    void containers_keep_running() throws Exception {
         Optional<String> missing = ContainerNetwork.missing();
         assumeTrue(missing.isEmpty(), missing.orElse(""));
         try (var hosts = new ContainerNetwork(temp, 1, network())) {
@@ -226,6 +226,9 @@ class DistributionUpdateIT {
             hosts.push("nginx");
             InetSocketAddress web = hosts.deploy("web", "--image", "nginx", "--port", "80");
             hosts.awaitAnswer(web, "/");
+            List<ProcessHandle> servers = node.processes().stream()
+                    .filter(process -> process.info().command().orElse("").endsWith("nginx"))
+                    .toList();
             node.send("component", "load", "updater").ok();
             publish(node, new TestArchives(temp).portable("7.0.0"));
 
@@ -233,6 +236,9 @@ class DistributionUpdateIT {
             awaitStatus(node, "7.0.0 a current");
 
             hosts.awaitAnswer(web, "/");
+            assertThat(servers)
+                    .isNotEmpty()
+                    .allMatch(server -> server.info().command().isPresent());
             hosts.undeploy("web");
         }
     }
