@@ -1,6 +1,7 @@
 package network.mycelium.itests;
 
 import static network.mycelium.testkit.TestNetwork.awaitActive;
+import static network.mycelium.testkit.TestNetwork.awaitAlive;
 import static network.mycelium.testkit.TestNetwork.awaitVoters;
 import static network.mycelium.testkit.TestNetwork.direct;
 import static network.mycelium.testkit.TestNetwork.rows;
@@ -9,6 +10,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
@@ -17,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A member whose clock has jumped, because it was switched off for a week.
+/// Members whose clock jumps: a host without a real-time clock, and one that was switched off for a week.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("edge")
 class WrongClockIT {
@@ -26,8 +28,54 @@ class WrongClockIT {
     @TempDir
     Path temp;
 
+    private static void awaitValue(NodeProcess node, String key, String value) {
+        await().untilAsserted(() ->
+                assertThat(node.send("spore", "get", key, "--stale").ok().out()).contains(value));
+    }
+
     private static void awaitHealthy(NodeProcess node) {
         await().untilAsserted(() -> assertThat(node.send("node", "health")).returns(0, NodeProcess.Answer::exit));
+    }
+
+    @Test
+    void a_member_that_boots_in_1970_runs_its_components_and_needs_no_restart_once_its_clock_is_set() throws Exception {
+        var clock = new SteppedClock(temp.resolve("clock"));
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess founder = network.founder();
+            NodeProcess before = network.member(founder, "pi");
+            for (String component : List.of("spores", "telemetry")) {
+                direct(founder, component);
+                awaitActive(before, component);
+            }
+            awaitVoters(founder, 2);
+            before.kill();
+
+            clock.set(Duration.between(Instant.now(), Instant.EPOCH.plusSeconds(20)));
+            NodeProcess pi = network.node("pi", clock.prefix());
+
+            awaitActive(pi, "spores");
+            awaitActive(pi, "telemetry");
+            awaitAlive(founder, "pi");
+            awaitAlive(pi, "founder");
+            await().untilAsserted(() ->
+                    assertThat(pi.send("node", "health").toString()).contains("this node's clock is"));
+            direct(founder, "greeter");
+            awaitActive(pi, "greeter");
+            founder.send("spore", "put", "year", "1970").ok();
+            awaitValue(pi, "year", "1970");
+
+            clock.set(Duration.ZERO);
+
+            awaitHealthy(pi);
+            direct(founder, "ipfs");
+            awaitActive(pi, "ipfs");
+            assertThat(rows(pi, "component", "list"))
+                    .extracting(row -> row.getString("name") + " " + row.getString("state"))
+                    .contains("spores ACTIVE", "telemetry ACTIVE", "greeter ACTIVE");
+            assertThat(rows(pi, "network", "members"))
+                    .extracting(row -> row.getString("state"))
+                    .containsOnly("member");
+        }
     }
 
     @Test
