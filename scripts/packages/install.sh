@@ -91,8 +91,11 @@ Nothing was changed."
   done
 
   echo "Mycelium $version is installed: $bin"
-  "$bin" train >"$there/train.log" 2>&1 </dev/null && rm "$there/train.log" \
-    || echo "Nodes boot more slowly without the AOT cache; $there/train.log says why it is missing. To retry: mycelium train"
+  # On these, which are mostly slow hosts, the first node creates the AOT cache in the background.
+  if [[ $machine != linux-aarch64 && $machine != linux-riscv64 ]]; then
+    "$bin" train >"$there/train.log" 2>&1 </dev/null && rm "$there/train.log" \
+      || echo "Nodes boot more slowly without the AOT cache; $there/train.log says why it is missing. To retry: mycelium train"
+  fi
   [ -z "$before" ] || echo "Restart a running node to use it: mycelium node stop, mycelium up"
   [[ :$PATH: == *":$to/bin:"* ]] || echo "Add it to your PATH: export PATH=\"$to/bin:\$PATH\""
 }

@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mycelium.itests.InstalledDistribution.Result;
 import network.mycelium.testkit.NodeProcess;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,6 +109,32 @@ class ArchiveIT {
             assertThat(result.exit()).isEqualTo(1);
             assertThat(result.output()).contains("invalid MYCELIUM_JAVA_HOME \"" + invalid + "\"");
         }
+    }
+
+    @Test
+    void a_service_creates_its_aot_cache_in_the_background_and_uses_it_at_the_next_start() throws Exception {
+        Path cache = Files.createDirectory(temp.resolve("cache"));
+        Path copy = temp.resolve("copy");
+        execute(Map.of(), "cp", "-al", dist, copy).ok();
+        execute(Map.of(), "find", copy, "-name", "node.aot*", "-delete").ok();
+        var service = List.of("env", "CACHE_DIRECTORY=" + cache, "MYCELIUM_TRAIN_AFTER=0");
+
+        try (var node = NodeProcess.launch(service, copy, temp.resolve("service"))) {
+            node.awaitReady();
+            Path log = cache.resolve("node.aot.log");
+            // It runs at the lowest priority.
+            Awaitility.await().atMost(Duration.ofMinutes(10)).until(() -> {
+                assertThat(execute(Map.of(), "grep", "-sE", "failed for|No AOT cache", log)
+                                .output())
+                        .isEmpty();
+                return Files.exists(cache.resolve("node.aot.key")) && !Files.exists(log);
+            });
+        }
+        try (var node = NodeProcess.launch(service, copy, temp.resolve("service"))) {
+            Path maps = Path.of("/proc/%d/maps".formatted(node.awaitReady().pid()));
+            assertThat(maps).content().contains(cache.toRealPath() + "/node.aot");
+        }
+        assertThat(copy.resolve("node.aot")).doesNotExist();
     }
 
     @Test
