@@ -18,6 +18,7 @@ import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.Director;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.support.process.RestartRequest;
 import network.mycelium.updater.archive.ArchiveBundles;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -148,10 +149,9 @@ record FrameworkNode(BundleContext context) implements UpdatedNode {
         }
     }
 
-    /// The launcher reads the property once the framework has stopped.
     @Override
     public void restart() {
-        System.setProperty("mycelium.restart.process", "true");
+        RestartRequest.set();
         try {
             context.getBundle(0).stop();
         } catch (BundleException e) {

@@ -73,6 +73,7 @@ public final class Engine {
     private final Thread opening = Thread.ofVirtual().name("containers-open").unstarted(this::begin);
     private volatile ContainersConfig config;
     private volatile boolean leavesContainers;
+    private volatile boolean processRestarts;
 
     @Activate
     public Engine(
@@ -329,13 +330,18 @@ public final class Engine {
         leavesContainers = true;
     }
 
+    /// As [#leaveContainers], and their network stays too.
+    public void leaveForNextProcess() {
+        processRestarts = true;
+    }
+
     public boolean leavesContainers() {
         return leavesContainers;
     }
 
     private void close(Runtime runtime) {
         try {
-            if (leavesContainers) {
+            if (leavesContainers || processRestarts) {
                 runtime.leave();
             } else {
                 runtime.close();
@@ -358,7 +364,9 @@ public final class Engine {
             opening.join();
             Parts open = parts();
             // Neither waits for the other: a node that ends has little time.
-            Thread network = Thread.ofVirtual().name("containers-network").start(open.network()::close);
+            boolean isUsed = processRestarts && !open.runtime().containers().isEmpty();
+            Thread network =
+                    Thread.ofVirtual().name("containers-network").start(isUsed ? () -> {} : open.network()::close);
             close(open.runtime());
             network.join();
         } catch (UnfitException e) {

@@ -31,6 +31,7 @@ import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Event;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.log.LogQuery;
+import network.mycelium.support.process.RestartRequest;
 import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -112,6 +113,13 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         }
         synchronized (this) {
             nodeStops = true;
+        }
+        if (RestartRequest.isSet()) {
+            engine.leaveForNextProcess();
+            reconcilers()
+                    .flatMap(here -> here.running().stream())
+                    .filter(Running::outlivesNode)
+                    .forEach(Running::keep);
         }
         List<DeploymentReconciler> saving = reconcilers()
                 .filter(here -> here.running().stream()

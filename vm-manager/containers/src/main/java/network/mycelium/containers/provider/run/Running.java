@@ -3,6 +3,8 @@ package network.mycelium.containers.provider.run;
 import java.time.Duration;
 import java.util.Optional;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Driver;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directory.AnnouncedReplica;
 import network.mycelium.containers.provider.driver.RuntimeTask;
 import network.mycelium.containers.runtime.Container;
@@ -24,6 +26,7 @@ final class Running implements AutoCloseable {
     private Registration registration;
     private volatile boolean serving;
     private volatile boolean withdrawn;
+    private volatile boolean kept;
     /// When it may end, by `System.nanoTime`, after nobody is sent there any more.
     private long end;
     /// Which run of the program was seen last, and since when.
@@ -113,15 +116,34 @@ final class Running implements AutoCloseable {
         return end - System.nanoTime();
     }
 
+    /// Whether it can run on without the node's process. A fencing lease ends with a clean stop, and the process serves
+    /// the disks of VMs and the volumes that other nodes store.
+    boolean outlivesNode() {
+        return !withdrawn
+                && deployment.driver().name().equals(Driver.CONTAINER)
+                && !deployment.singleton()
+                && deployment.volumes().stream()
+                        .noneMatch(one -> one.kind() == Volume.Kind.REPLICATED || one.kind() == Volume.Kind.NETWORK);
+    }
+
+    /// Leaves the container and its resources for the next process, whatever is called from now on.
+    void keep() {
+        kept = true;
+    }
+
     /// Has it end without delay.
     void kill() {
-        container.kill();
+        if (!kept) {
+            container.kill();
+        }
     }
 
     /// Ends it, and gives back what it had.
     @Override
     public void close() {
         withdraw(System.nanoTime());
-        task.close();
+        if (!kept) {
+            task.close();
+        }
     }
 }
