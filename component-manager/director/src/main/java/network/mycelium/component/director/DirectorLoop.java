@@ -17,6 +17,9 @@ final class DirectorLoop {
     static final Duration ACTIVE = Duration.ofSeconds(1);
     static final int PASSES_AFTER_EVENT = 5;
 
+    /// A pass is not settled if a deadline is this near, because the loop could rest past it.
+    static final Duration LOOKAHEAD = ControlLoop.RESTING.plus(ACTIVE);
+
     /// A directive makes every member report at nearly the same time. One pass serves many of these reports.
     private static final Duration GATHER = Duration.ofMillis(250);
 

@@ -47,6 +47,14 @@ record LocalRoles(List<Role> defined, Set<String> entitled) {
                 && access.compareTo(rule.access()) >= 0;
     }
 
+    /// Whether the node's uptime reaches that of a rule within the time.
+    boolean changesWithin(Duration uptime, Duration time) {
+        return defined.stream()
+                .flatMap(role -> role.rule().stream())
+                .map(rule -> rule.uptime().minus(uptime))
+                .anyMatch(left -> left.isPositive() && left.compareTo(time) <= 0);
+    }
+
     private List<Role> mine() {
         return defined.stream().filter(role -> entitled.contains(role.name())).toList();
     }

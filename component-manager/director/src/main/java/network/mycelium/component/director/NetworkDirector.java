@@ -219,6 +219,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
                 () -> reports.publish(running, own, outcome.elsewhere(), maintained, status, signed.given(), config);
         boolean settled = !report.getAsBoolean()
                 && phase.isSettled()
+                && !own.changesWithin(uptime, DirectorLoop.LOOKAHEAD)
+                && !signed.expireBefore(Instant.now().plus(DirectorLoop.LOOKAHEAD))
                 && !rollouts.isUnderWay()
                 && !outcome.fenced().containsValue(true)
                 && fenced.held().isEmpty()

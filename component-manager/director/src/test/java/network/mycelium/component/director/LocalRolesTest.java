@@ -52,6 +52,16 @@ class LocalRolesTest {
     }
 
     @Test
+    void an_uptime_that_is_about_to_be_reached_is_announced() {
+        var rule = new Rule(Duration.ofMinutes(5), 0, 0, Access.STANDARD);
+        var timed = new LocalRoles(List.of(new Role("storage", List.of("ipfs"), Optional.of(rule))), Set.of());
+
+        assertThat(List.of(268, 269, 299, 300, 900))
+                .filteredOn(seconds -> timed.changesWithin(Duration.ofSeconds(seconds), DirectorLoop.LOOKAHEAD))
+                .containsExactly(269, 299);
+    }
+
+    @Test
     void a_rule_asks_for_all_that_it_says() {
         var rule = new Rule(Duration.ofMinutes(5), 512, 2, Access.STANDARD);
         var machine = new Resources(1024, 4);

@@ -1,5 +1,6 @@
 package network.mycelium.component.director.statement;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,10 @@ public final class DesiredState {
     /// @param withdrawn components of which nothing is directed any more
     /// @param ignored those that cannot be followed
     public record Directives(List<Directive> given, Set<String> withdrawn, List<Ignored> ignored) {
+        public boolean expireBefore(Instant time) {
+            return given.stream().anyMatch(one -> one.expires().isBefore(time));
+        }
+
         /// Those of components as a whole.
         public Directives ofComponents() {
             return new Directives(
