@@ -30,11 +30,19 @@ record Admission(String caller, Access access, boolean inGroup) {
 
     /// Whether [#refusal] has anything to check.
     boolean concerns(Request request) {
-        return access != Access.FULL
-                || request instanceof Submit(Commit commit)
-                        && Stream.concat(
-                                        commit.transaction().then().stream(), commit.transaction().otherwise().stream())
-                                .anyMatch(Get.class::isInstance);
+        return access != Access.FULL || request instanceof Submit(Commit commit) && reads(commit);
+    }
+
+    static boolean reads(Commit commit) {
+        return Stream.concat(commit.transaction().then().stream(), commit.transaction().otherwise().stream())
+                .anyMatch(Get.class::isInstance);
+    }
+
+    /// Whether the caller owns the transaction's session, and nothing speaks against it.
+    boolean admits(Store store, Commit commit) {
+        var request = new Submit(commit);
+        return store.owner(commit.session()).filter(caller::equals).isPresent()
+                && (!concerns(request) || refusal(store, request).isEmpty());
     }
 
     Optional<Answer> refusal(Store store, Request request) {

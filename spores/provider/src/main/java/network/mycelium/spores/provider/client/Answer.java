@@ -11,6 +11,9 @@ import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
 sealed interface Answer {
     record Changed(Result result) implements Answer {}
 
+    /// @param answers one for each transaction, in their order
+    record Batched(List<Answer> answers) implements Answer {}
+
     record Found(View view) implements Answer {}
 
     /// @param revision up to which all changes are told

@@ -1,5 +1,6 @@
 package network.mycelium.spores.provider.client;
 
+import java.util.concurrent.Future;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,10 +39,14 @@ final class Caller {
     /// Between two rounds, about as long as an election takes a few of.
     private static final Duration PAUSE = Duration.ofMillis(50);
 
+    /// The most latency that batching adds to a transaction.
+    private static final Duration BATCH_DELAY = Duration.ofMillis(3);
+
     private final Host host;
     private final PrimaryGroup primary;
     private final Server here;
     private final DialPause dials = new DialPause(System.nanoTime());
+    private final CommitBatcher batcher = new CommitBatcher(this::call, BATCH_DELAY, System::nanoTime);
     private volatile Optional<PeerId> leader = Optional.empty();
 
     /// @param here asked without a stream
@@ -101,6 +106,15 @@ final class Caller {
 
     private static boolean needsLeader(Request request) {
         return !(request instanceof Poll || request instanceof Read read && read.stale());
+    }
+
+    private Answer call(PeerId server, byte[] message, Duration limit) throws IOException {
+        if (host.connection(server).isEmpty() && !dials.mayDial(System.nanoTime())) {
+            throw new NotSentException("it is not connected, and a recent dial failed");
+        }
+        Answer answer = here.rpc().callEncoded(protocol -> host.open(server, protocol), message, limit);
+        dials.answered(System.nanoTime());
+        return answer;
     }
 
     /// The server knows nothing of the request.
@@ -248,33 +262,35 @@ final class Caller {
         /// Waits no longer than for an attempt, whatever the stream is held up by.
         private Answer attempt(PeerId server) throws IOException, CoordinationException {
             Duration limit = attempt.compareTo(left()) < 0 ? attempt : left();
-            var exchange = new FutureTask<>(() -> exchange(server, limit));
-            Thread thread = Thread.ofVirtual().name("spores ask " + server).start(exchange);
+            Future<Answer> exchange = send(server, limit);
             try {
                 return exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
             } catch (TimeoutException e) {
-                thread.interrupt();
+                exchange.cancel(true);
                 throw new IOException("no response within " + limit.toMillis() + " ms", e);
             } catch (InterruptedException e) {
-                thread.interrupt();
+                exchange.cancel(true);
                 Thread.currentThread().interrupt();
                 unsure = true;
                 throw failed("the call was interrupted");
             }
         }
 
-        private Answer exchange(PeerId server, Duration limit) throws IOException {
-            if (server.equals(host.id())) {
-                return here.answer(server, request);
+        private Future<Answer> send(PeerId server, Duration limit) {
+            boolean isLocal = server.equals(host.id());
+            if (!isLocal
+                    && request instanceof Submit(Command.Commit commit)
+                    && message.length <= CommitBatcher.MAX_BYTES
+                    && !Admission.reads(commit)
+                    && batcher.isSupported(server)) {
+                return batcher.submit(server, message, limit);
             }
-            if (host.connection(server).isEmpty() && !dials.mayDial(System.nanoTime())) {
-                throw new NotSentException("it is not connected, and a recent dial failed");
-            }
-            Answer answer = here.rpc().callEncoded(protocol -> host.open(server, protocol), message, limit);
-            dials.answered(System.nanoTime());
-            return answer;
+            var exchange =
+                    new FutureTask<>(() -> isLocal ? here.answer(server, request) : call(server, message, limit));
+            Thread.ofVirtual().name("spores ask " + server).start(exchange);
+            return exchange;
         }
 
         private CoordinationException failed(String reason) {

@@ -1,5 +1,9 @@
 package network.mycelium.spores.provider.client;
 
+import java.io.ByteArrayOutputStream;
+import network.mycelium.spores.provider.client.Answer.Batched;
+import network.mycelium.spores.provider.client.Request.Batch;
+import java.util.function.Function;
 import com.google.protobuf.UnsafeByteOperations;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +44,12 @@ final class Messages {
     private static final int COMMAND = CoordinationProto.Request.COMMAND_FIELD_NUMBER;
     private static final int RESULT = CoordinationProto.Answer.RESULT_FIELD_NUMBER;
 
+    private static final int BATCH = CoordinationProto.Request.BATCH_FIELD_NUMBER;
+    private static final int BATCHED = CoordinationProto.Answer.BATCHED_FIELD_NUMBER;
+
+    /// The only field of `Batch` and of `Batched`.
+    private static final int ITEM = 1;
+
     private static final StrictParser<CoordinationProto.Request> REQUESTS =
             new StrictParser<>(CoordinationProto.Request.getDescriptor(), CoordinationProto.Request.parser());
     private static final StrictParser<CoordinationProto.Answer> ANSWERS =
@@ -54,6 +64,9 @@ final class Messages {
         switch (request) {
             case Submit submit -> {
                 return wrap(COMMAND, StoreCodec.encode(submit.command()));
+            }
+            case Batch batch -> {
+                return wrapAll(BATCH, batch.commands().stream().map(StoreCodec::encode).toList());
             }
             case Read read ->
                 out.setRead(CoordinationProto.Read.newBuilder()
@@ -75,8 +88,12 @@ final class Messages {
 
     static Request request(byte[] bytes) {
         var fields = new Fields(bytes);
-        if (fields.only("a request", COMMAND, CoordinationProto.Request.TRANSFER_FIELD_NUMBER) == COMMAND) {
+        int kind = fields.only("a request", COMMAND, BATCH);
+        if (kind == COMMAND) {
             return new Submit(StoreCodec.decodeCommand(fields.bytes(COMMAND)));
+        }
+        if (kind == BATCH) {
+            return new Batch(items(fields.bytes(BATCH), StoreCodec::decodeCommand));
         }
         var in = REQUESTS.parse(bytes);
         return switch (in.getKindCase()) {
@@ -90,8 +107,31 @@ final class Messages {
             }
             case INSPECT -> new Inspect(in.getInspect().getOfLeader());
             case TRANSFER -> new Transfer(in.getTransfer().getTo());
-            case COMMAND, KIND_NOT_SET -> throw new IllegalArgumentException("the request has no known kind");
+            case COMMAND, BATCH, KIND_NOT_SET -> throw new IllegalArgumentException("the request has no known kind");
         };
+    }
+
+    /// A [Batch] of encoded [Submit] requests. The command has the same field number in both messages.
+    static byte[] batch(List<byte[]> requests) {
+        var out = new ByteArrayOutputStream();
+        requests.forEach(out::writeBytes);
+        return wrap(BATCH, out.toByteArray());
+    }
+
+    private static <T> List<T> items(byte[] message, Function<byte[], T> decoder) {
+        int[] count = {0};
+        return new Fields(message).all(ITEM, item -> {
+            if (++count[0] > Server.MAX_BATCH) {
+                throw new IllegalArgumentException("a batch has at most %d transactions".formatted(Server.MAX_BATCH));
+            }
+            return decoder.apply(item);
+        });
+    }
+
+    private static byte[] wrapAll(int field, List<byte[]> items) {
+        var out = new ProtoWriter();
+        items.forEach(item -> out.bytes(ITEM, item));
+        return wrap(field, out.toBytes());
     }
 
     private static byte[] wrap(int field, byte[] message) {
@@ -116,6 +156,10 @@ final class Messages {
         switch (answer) {
             case Changed changed -> {
                 return wrap(RESULT, StoreCodec.encode(changed.result()));
+            }
+            case Batched batched -> {
+                return wrapAll(
+                        BATCHED, batched.answers().stream().map(Messages::encode).toList());
             }
             case Found found -> out.setView(message(found.view()));
             case Changes changes -> out.setChanges(message(changes));
@@ -192,7 +236,18 @@ final class Messages {
 
     static Answer answer(byte[] bytes) {
         var fields = new Fields(bytes);
-        if (fields.only("a response", RESULT, CoordinationProto.Answer.REFUSAL_FIELD_NUMBER) == RESULT) {
+        return fields.only("a response", RESULT, BATCHED) == BATCHED
+                ? new Batched(items(fields.bytes(BATCHED), Messages::single))
+                : single(bytes);
+    }
+
+    private static Answer single(byte[] bytes) {
+        var fields = new Fields(bytes);
+        int kind = fields.only("a response", RESULT, BATCHED);
+        if (kind == BATCHED) {
+            throw new IllegalArgumentException("a batch contains another batch");
+        }
+        if (kind == RESULT) {
             return new Changed(StoreCodec.decodeResult(fields.bytes(RESULT)));
         }
         var in = ANSWERS.parse(bytes);
@@ -205,7 +260,7 @@ final class Messages {
                 yield new Elsewhere(elsewhere.getLeader(), elsewhere.getWhy(), elsewhere.getNothingDone());
             }
             case REFUSAL -> new Refusal(kind(in.getRefusal()), in.getRefusal().getMessage());
-            case RESULT, KIND_NOT_SET -> throw new IllegalArgumentException("the response has no known kind");
+            case RESULT, BATCHED, KIND_NOT_SET -> throw new IllegalArgumentException("the response has no known kind");
         };
     }
 

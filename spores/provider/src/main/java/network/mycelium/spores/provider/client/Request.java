@@ -1,5 +1,6 @@
 package network.mycelium.spores.provider.client;
 
+import java.util.List;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.core.store.Command;
 
@@ -7,6 +8,9 @@ import network.mycelium.spores.core.store.Command;
 sealed interface Request {
     /// Changes the store. The leader answers with a [Answer.Changed].
     record Submit(Command command) implements Request {}
+
+    /// Independent transactions that read nothing. The leader answers with a [Answer.Batched].
+    record Batch(List<Command> commands) implements Request {}
 
     /// Answered with a [Answer.Found].
     ///

@@ -1,5 +1,8 @@
 package network.mycelium.spores.provider.client;
 
+import network.mycelium.spores.provider.client.Answer.Batched;
+import network.mycelium.spores.provider.client.Request.Batch;
+import java.util.ArrayList;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +62,7 @@ final class Server implements ProtocolHandler, MetricSource {
     /// A request, in bytes. An entry of the log must fit into a message between members.
     static final int MAX_REQUEST = 4 << 20;
     static final int MAX_ANSWER = 9 << 20;
+    static final int MAX_BATCH = 128;
     static final int MAX_POLL_MILLIS = 30_000;
     private static final int MAX_AT_ONCE = 2_048;
     private static final int MAX_PER_CALLER = 512;
@@ -134,32 +138,35 @@ final class Server implements ProtocolHandler, MetricSource {
         if (group.isEmpty()) {
             return new Elsewhere("", "this node has no part in the group", true);
         }
-        try {
-            Optional<Answer> refusal = refusal(caller, has, request, group.get());
-            return refusal.isPresent() ? refusal.get() : answer(caller, request, group.get());
-        } catch (UnavailableException e) {
-            return elsewhere(group.get(), e.getMessage(), !(request instanceof Submit));
-        } catch (TimeoutException e) {
-            return elsewhere(group.get(), "the group does not answer", !(request instanceof Submit));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return elsewhere(group.get(), "this node is stopping", !(request instanceof Submit));
-        }
-    }
-
-    private static Optional<Answer> refusal(PeerId caller, Access has, Request request, Group group)
-            throws InterruptedException, TimeoutException {
-        Raft.Status status = group.status();
-        if (!status.leads() && (request instanceof Submit || request instanceof Read read && !read.stale())) {
-            return Optional.of(elsewhere(group));
+        boolean writes = request instanceof Submit || request instanceof Batch;
+        Raft.Status status = group.get().status();
+        if (!status.leads() && (writes || request instanceof Read read && !read.stale())) {
+            return elsewhere(group.get());
         }
         String peer = caller.toString();
         boolean inGroup = has != Access.FULL
                 && status.configuration().members().stream().map(Peers::node).anyMatch(peer::equals);
         var admission = new Admission(peer, has, inGroup);
-        return admission.concerns(request)
+        try {
+            return request instanceof Submit(Commit commit)
+                    ? commit(admission, List.of(commit), group.get()).getFirst()
+                    : checked(admission, request, group.get());
+        } catch (UnavailableException e) {
+            return elsewhere(group.get(), e.getMessage(), !writes);
+        } catch (TimeoutException e) {
+            return elsewhere(group.get(), "the group does not answer", !writes);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return elsewhere(group.get(), "this node is stopping", !writes);
+        }
+    }
+
+    private Answer checked(Admission admission, Request request, Group group)
+            throws InterruptedException, TimeoutException {
+        Optional<Answer> refusal = !(request instanceof Batch) && admission.concerns(request)
                 ? result(group.readLocal(store -> admission.refusal(store, request)))
                 : Optional.empty();
+        return refusal.isPresent() ? refusal.get() : answer(admission, request, group);
     }
 
     private static Access needed(Request request) {
@@ -168,13 +175,16 @@ final class Server implements ProtocolHandler, MetricSource {
             case Poll poll -> Access.READ_ONLY;
             case Inspect inspect -> Access.READ_ONLY;
             case Submit submit -> submit.command() instanceof Advance ? Access.FULL : Access.STANDARD;
+            case Batch batch -> Access.STANDARD;
             case Transfer transfer -> Access.FULL;
         };
     }
 
-    private Answer answer(PeerId caller, Request request, Group group) throws InterruptedException, TimeoutException {
+    private Answer answer(Admission admission, Request request, Group group)
+            throws InterruptedException, TimeoutException {
         return switch (request) {
-            case Submit submit -> submit(caller.toString(), submit.command(), group);
+            case Submit submit -> submit(admission.caller(), submit.command(), group);
+            case Batch batch -> new Batched(commit(admission, commits(batch), group));
             case Read read
             when read.stale() -> {
                 Duration age = group.age();
@@ -220,6 +230,32 @@ final class Server implements ProtocolHandler, MetricSource {
     }
 
     // Changing.
+
+    private static List<Commit> commits(Batch batch) {
+        List<Commit> commits = new ArrayList<>();
+        for (Command command : batch.commands()) {
+            if (!(command instanceof Commit commit) || Admission.reads(commit)) {
+                throw new IllegalArgumentException("a batch has only transactions that read nothing");
+            }
+            commits.add(commit);
+        }
+        return commits;
+    }
+
+    /// Checks and proposes transactions in one turn of the group. One that does not pass is looked at again by itself.
+    private List<Answer> commit(Admission admission, List<Commit> commits, Group group)
+            throws InterruptedException, TimeoutException {
+        List<Optional<Result>> results = result(group.submitAll(commits, admission::admits));
+        List<Answer> answers = new ArrayList<>();
+        for (int i = 0; i < commits.size(); i++) {
+            Optional<Result> result = results.get(i);
+            answers.add(
+                    result.isPresent()
+                            ? new Changed(result.get())
+                            : checked(admission, new Submit(commits.get(i)), group));
+        }
+        return answers;
+    }
 
     private Answer submit(String caller, Command command, Group group) throws InterruptedException, TimeoutException {
         if (!group.status().leads()) {

@@ -1,5 +1,6 @@
 package network.mycelium.spores.provider.raft;
 
+import java.util.function.BiPredicate;
 import static network.mycelium.support.driver.EventLoop.now;
 
 import java.lang.System.Logger;
@@ -190,6 +191,37 @@ public final class Group implements Raft.Output, AutoCloseable {
     public CompletableFuture<Result> submit(Command command) {
         byte[] bytes = StoreCodec.encode(command);
         return ask(() -> raft.propose(bytes), (result, accepted) -> requests.add(accepted, result));
+    }
+
+    /// As [#submit], for those of several commands that pass a check against this node's store.
+    ///
+    /// @return the results in the order of the commands; empty for one that did not pass. It fails if any command does
+    public <C extends Command> CompletableFuture<List<Optional<Result>>> submitAll(
+            List<C> commands, BiPredicate<Store, C> check) {
+        List<byte[]> encoded = commands.stream().map(StoreCodec::encode).toList();
+        return loop.<List<CompletableFuture<Result>>>request(proposed -> {
+                    List<CompletableFuture<Result>> results = new ArrayList<>();
+                    for (int i = 0; i < commands.size(); i++) {
+                        results.add(
+                                check.test(machine.store(), commands.get(i))
+                                        ? propose(encoded.get(i))
+                                        : CompletableFuture.completedFuture(null));
+                    }
+                    proposed.complete(results);
+                })
+                .thenCompose(results -> CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                        .thenApply(_ -> results.stream()
+                                .map(result -> Optional.ofNullable(result.join()))
+                                .toList()));
+    }
+
+    private CompletableFuture<Result> propose(byte[] command) {
+        var result = new CompletableFuture<Result>();
+        switch (raft.propose(command)) {
+            case Accepted accepted -> requests.add(accepted, result);
+            case Refused refused -> result.completeExceptionally(new UnavailableException(refused.message()));
+        }
+        return result;
     }
 
     /// Reads what is newest.

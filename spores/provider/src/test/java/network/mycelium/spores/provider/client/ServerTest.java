@@ -1,5 +1,9 @@
 package network.mycelium.spores.provider.client;
 
+import network.mycelium.spores.Transaction.Operation.Get;
+import network.mycelium.spores.provider.client.Answer.Batched;
+import network.mycelium.spores.provider.client.Request.Batch;
+import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -139,6 +143,39 @@ class ServerTest {
                     .isEqualTo(Reason.SESSION_ENDED);
         }
         assertThat(((Changed) submit(MEMBER, new Close(session))).result()).isInstanceOf(Done.class);
+    }
+
+    @Test
+    void each_transaction_of_a_batch_is_checked_and_applied_once() throws Exception {
+        long own = ((Done) ((Changed) submit(MEMBER, new Open(60_000))).result()).revision();
+        long foreign = ((Done) ((Changed) submit(OTHER, new Open(60_000))).result()).revision();
+        var put = Transaction.of(new Put("a", new byte[1], false));
+        var batch = new Batch(List.of(
+                new Commit(own, 1, 1, put),
+                new Commit(own, 2, 1, Transaction.of(new Delete(Range.prefix("fences/")))),
+                new Commit(foreign, 1, 1, put),
+                new Commit(own, 3, 1, put)));
+
+        List<Answer> answers = ((Batched) ask(MEMBER, batch)).answers();
+
+        long revision = ((Done) ((Changed) answers.get(0)).result()).revision();
+        assertThat(refused(answers.get(1))).isEqualTo(Kind.DENIED);
+        assertThat(((Refused) ((Changed) answers.get(2)).result()).reason()).isEqualTo(Reason.SESSION_ENDED);
+        assertThat(answers.get(3)).isEqualTo(new Changed(new Done(true, revision + 1, List.of())));
+        assertThat(ask(MEMBER, batch)).isEqualTo(new Batched(answers));
+        assertThat(refused(ask(READER, batch))).isEqualTo(Kind.DENIED);
+    }
+
+    @Test
+    void a_batch_that_is_too_long_or_has_anything_but_writes_is_refused() throws Exception {
+        byte[] write = Messages.encode(new Submit(new Commit(1, 1, 1, Transaction.of(new Put("a", new byte[1], false)))));
+        for (List<byte[]> requests : List.of(
+                Collections.nCopies(Server.MAX_BATCH + 1, write),
+                List.of(Messages.encode(new Submit(new Advance(1_000)))),
+                List.of(Messages.encode(new Submit(new Commit(1, 1, 1, Transaction.of(new Get(Range.of("a"), 1)))))))) {
+            assertThat(refused(send(MEMBER, Delimited.frame(Messages.batch(requests)))))
+                    .isEqualTo(Kind.INVALID);
+        }
     }
 
     @Test
