@@ -1,5 +1,6 @@
 package network.mycelium.bft.provider.replica;
 
+import network.mycelium.libp2p.core.keys.RepeatedStatements;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.mycelium.bft.core.vote.Signatures;
@@ -7,9 +8,15 @@ import network.mycelium.identity.core.wire.NodeSignatures;
 import network.mycelium.libp2p.Envelopes;
 
 /// Votes and requests signed by the node's key. Thread-safe.
-public record EnvelopeSignatures(NodeSignatures node) implements Signatures {
+public final class EnvelopeSignatures implements Signatures {
+    /// A validator sees a request when it arrives, and again in a block.
+    private static final int REMEMBERED = 2_048;
+
+    private final NodeSignatures node;
+    private final RepeatedStatements verified = new RepeatedStatements(REMEMBERED);
+
     public EnvelopeSignatures(Envelopes envelopes) {
-        this(new NodeSignatures(envelopes));
+        this.node = new NodeSignatures(envelopes);
     }
 
     @Override
@@ -18,7 +25,11 @@ public record EnvelopeSignatures(NodeSignatures node) implements Signatures {
     }
 
     private boolean verify(Signed signed) {
-        return node.verify(signed.key(), signed.message(), signed.signature());
+        return verified.verify(
+                signed.key().message(),
+                signed.message(),
+                signed.signature(),
+                () -> node.verify(signed.key(), signed.message(), signed.signature()));
     }
 
     @Override

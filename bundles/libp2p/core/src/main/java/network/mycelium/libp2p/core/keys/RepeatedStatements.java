@@ -1,14 +1,14 @@
 package network.mycelium.libp2p.core.keys;
 
+import java.util.function.BooleanSupplier;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// Verifies what a peer signs once and presents with each connection: its Noise static key and its peer record. Recent
-/// valid signatures are cached by hash, because verification is a large part of a handshake. Invalid ones are never
-/// cached. Thread-safe.
+/// Verifies what is signed once and presented repeatedly, such as a peer's Noise static key with each connection.
+/// Recent valid signatures are cached by hash. Invalid ones are never cached. Thread-safe.
 public final class RepeatedStatements {
     /// One for the process: whether a signature is right does not depend on who asks.
     public static final RepeatedStatements SHARED = new RepeatedStatements(512);
@@ -16,7 +16,7 @@ public final class RepeatedStatements {
     private final Map<ByteBuffer, Boolean> known;
 
     /// @param max how many are remembered
-    RepeatedStatements(int max) {
+    public RepeatedStatements(int max) {
         this.known = new LinkedHashMap<>(16, 0.75f, true) {
             @Override
             protected boolean removeEldestEntry(Map.Entry<ByteBuffer, Boolean> eldest) {
@@ -27,13 +27,18 @@ public final class RepeatedStatements {
 
     /// The same as [PublicKey#verify], of the same arguments.
     public boolean verify(PublicKey key, byte[] message, byte[] signature) {
+        return verify(key.message(), message, signature, () -> key.verify(message, signature));
+    }
+
+    /// @param check verifies these arguments; it is not called if they passed recently
+    public boolean verify(byte[] key, byte[] message, byte[] signature, BooleanSupplier check) {
         ByteBuffer name = name(key, message, signature);
         synchronized (known) {
             if (known.get(name) != null) {
                 return true;
             }
         }
-        boolean verified = key.verify(message, signature);
+        boolean verified = check.getAsBoolean();
         if (verified) {
             synchronized (known) {
                 known.put(name, true);
@@ -48,10 +53,10 @@ public final class RepeatedStatements {
         }
     }
 
-    private static ByteBuffer name(PublicKey key, byte[] message, byte[] signature) {
+    private static ByteBuffer name(byte[] key, byte[] message, byte[] signature) {
         try {
             var hash = MessageDigest.getInstance("SHA-256");
-            for (byte[] part : new byte[][] {key.message(), message, signature}) {
+            for (byte[] part : new byte[][] {key, message, signature}) {
                 // With the lengths, so that no byte can move from one part to the next.
                 hash.update(
                         ByteBuffer.allocate(Integer.BYTES).putInt(part.length).flip());
