@@ -24,7 +24,9 @@ public final class MachinesBench {
     private static final int RUNS = Integer.getInteger("runs", 5);
     private static final int DEATHS = Integer.getInteger("deaths", 20);
     private static final int MEBIBYTES = 256;
-    private static final String WORK = "memory=8 changed=8";
+    private static final String MEMORY_WORK = "memory=8 changed=8";
+    /// With `-Ddisk=true` the guest also writes 4 KiB blocks to its disk without pause, and syncs each.
+    private static final String WORK = MEMORY_WORK + (Boolean.getBoolean("disk") ? " disk=4" : "");
     private static final String NAME = "shop";
     /// Of one measurement.
     private static final Duration SPAN = Duration.ofSeconds(8);
@@ -64,7 +66,7 @@ public final class MachinesBench {
                     bench.kill();
                 }
             }
-            var own = new QemuMigration(guest(), MEBIBYTES, WORK);
+            var own = new QemuMigration(guest(), MEBIBYTES, MEMORY_WORK);
             for (int i = 0; i < RUNS; i++) {
                 figures.peer(MOVED, "QEMU", own.pause());
             }

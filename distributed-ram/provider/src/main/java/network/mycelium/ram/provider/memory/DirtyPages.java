@@ -15,6 +15,11 @@ public interface DirtyPages extends AutoCloseable {
     /// are told now or by the next call.
     List<Run> take() throws IOException;
 
+    /// As [#take], for a caller that asks at regular intervals. It may also report pages that were written recently.
+    default List<Run> takeForCheckpoint() throws IOException {
+        return take();
+    }
+
     /// How it knows, for people.
     String how();
 

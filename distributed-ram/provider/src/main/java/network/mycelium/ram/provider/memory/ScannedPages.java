@@ -31,9 +31,11 @@ final class ScannedPages implements DirtyPages {
     private final MemorySegment argument = arena.allocate(ARGUMENT, 8);
     private final MemorySegment regions = arena.allocate((long) REGIONS * REGION, 8);
     private final int file;
+    private final HotPages hot;
 
     ScannedPages(GuestMemory memory) throws IOException {
         this.mappings = mappings(memory);
+        this.hot = new HotPages(memory.bytes(), this::dirty);
         this.file = Linux.open("/proc/%d/pagemap".formatted(memory.process()));
         try {
             take();
@@ -64,14 +66,25 @@ final class ScannedPages implements DirtyPages {
 
     @Override
     public List<Run> take() throws IOException {
+        return hot.takeExactly();
+    }
+
+    @Override
+    public List<Run> takeForCheckpoint() throws IOException {
+        return hot.take();
+    }
+
+    private List<Run> dirty(long from, long to) throws IOException {
         List<Run> runs = new ArrayList<>();
         for (Mapping mapping : mappings) {
-            for (long at = mapping.start(); at < mapping.end(); at = argument.get(JAVA_LONG, 32)) {
-                int count = scan(at, mapping.end());
+            long base = mapping.start() - mapping.offset();
+            long limit = Math.min(mapping.end(), base + to);
+            for (long at = Math.max(mapping.start(), base + from); at < limit; at = argument.get(JAVA_LONG, 32)) {
+                int count = scan(at, limit);
                 for (int i = 0; i < count; i++) {
                     long start = regions.get(JAVA_LONG, (long) i * REGION);
                     long end = regions.get(JAVA_LONG, (long) i * REGION + 8);
-                    runs.add(new Run(start - mapping.start() + mapping.offset(), end - start));
+                    runs.add(new Run(start - base, end - start));
                 }
             }
         }

@@ -81,7 +81,8 @@ final class Epochs {
                     long begun = Linux.micros();
                     end(memory, capture, pages, disk, first);
                     if (!isLast) {
-                        sending.awaitDue(begun, period(interval.toNanos() / 1_000, resumed - begun, search));
+                        long period = period(interval.toNanos() / 1_000, resumed - begun, search);
+                        sending.awaitDue(begun, period, () -> isLast);
                     }
                 }
                 while (isPaused && sending.awaitTurn()) {
@@ -135,14 +136,17 @@ final class Epochs {
     private void ahead(MemorySegment memory, DirtyPages pages, long little, Step each)
             throws IOException, InterruptedException {
         long sent = 0;
+        long before = Long.MAX_VALUE;
         for (int i = 0; i < AHEAD && sent < guest.memory().bytes() / 2; i++) {
             List<Run> runs = pages.take();
             sent += bytes(runs);
             packer.pack(Target.MEMORY, runs, from(memory), sending::add);
             each.take();
-            if (bytes(runs) < little) {
+            // A guest that writes as fast as it is sent gains nothing from another round, and its output waits.
+            if (bytes(runs) < little || bytes(runs) > before / 10 * 9) {
                 return;
             }
+            before = bytes(runs);
         }
     }
 
@@ -157,7 +161,7 @@ final class Epochs {
     private void end(MemorySegment memory, MemorySegment capture, DirtyPages pages, DiskChanges disk, boolean first)
             throws IOException, InterruptedException {
         boolean last = isLast;
-        if (last) {
+        if (last && dirty > MANY) {
             ahead(memory, pages, FEW, () -> sending.awaitReceived(FEW));
         } else if (dirty > MANY) {
             packer.pack(Target.MEMORY, pages.take(), from(memory), sending::add);
@@ -171,7 +175,7 @@ final class Epochs {
         guest.pause();
         try {
             long searching = Linux.micros();
-            runs = pages.take();
+            runs = last ? pages.take() : pages.takeForCheckpoint();
             search = Linux.micros() - searching;
             dirty = bytes(runs);
             fits = dirty <= CAPTURE;

@@ -287,6 +287,7 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
                     "%s has no standby to migrate to: `ram resume %1$s` creates one.".formatted(guest.name()));
         }
         epochs.stopAfterNext();
+        notifyAll();
     }
 
     /// The guest is paused, and the backup has all of it.

@@ -3,6 +3,7 @@ package network.mycelium.ram.provider.session;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import network.mycelium.libp2p.Host;
 import network.mycelium.ram.core.epoch.End;
 import network.mycelium.ram.core.epoch.Part;
@@ -84,10 +85,16 @@ final class Sending implements Primary.Effects, AutoCloseable {
     }
 
     /// Waits until the epoch is to end: later on a long link, and sooner if it is large.
-    void awaitDue(long begun, long interval) throws InterruptedException {
+    ///
+    /// @param isUrgent ends the wait; checked whenever the lock is notified
+    void awaitDue(long begun, long interval, BooleanSupplier isUrgent) throws InterruptedException {
         synchronized (lock) {
             long due = begun + Math.max(interval, carrier.profile().interval());
-            for (long left; (left = due - Linux.micros()) > 0 && progress.bytes() < LARGE && !closed; ) {
+            for (long left;
+                    (left = due - Linux.micros()) > 0
+                            && progress.bytes() < LARGE
+                            && !closed
+                            && !isUrgent.getAsBoolean(); ) {
                 TimeUnit.MICROSECONDS.timedWait(lock, left);
             }
         }

@@ -28,6 +28,9 @@ final class CopyElsewhere {
     /// Since when nobody hears the machine; 0 while it is heard.
     private long heldSince;
 
+    /// The node of the last standby that was made; null before the first.
+    private volatile PeerId standby;
+
     /// @param machine its name
     /// @param replication gives null while this node has none
     /// @param places where the network has it
@@ -92,6 +95,7 @@ final class CopyElsewhere {
                 // First, because it may take over as soon as it has a checkpoint.
                 places.standbys(List.of(other.toString()));
                 replication.get().replicate(guest, other, owner);
+                standby = other;
                 LOG.log(Level.INFO, "{0} gets a standby on {1}", machine, other);
                 return;
             } catch (IOException e) {
@@ -99,6 +103,14 @@ final class CopyElsewhere {
             }
         }
         throw last;
+    }
+
+    /// Leads the packets of a VM that continues on its standby there.
+    void forward(NodeDevices devices) {
+        PeerId node = standby;
+        if (node != null) {
+            devices.movedTo(node.toString());
+        }
     }
 
     /// Brings the machine and its copy to where the network wants them. To be called again and again.

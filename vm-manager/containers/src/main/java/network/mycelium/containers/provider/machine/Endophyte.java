@@ -272,7 +272,6 @@ public final class Endophyte implements Replication.Owner {
         return uncopied != null;
     }
 
-    /// The copy of the machine here.
     CopyElsewhere elsewhere() {
         return elsewhere;
     }
@@ -345,6 +344,7 @@ public final class Endophyte implements Replication.Owner {
 
     @Override
     public void moved() {
+        engine.disks().attached(name).ifPresent(elsewhere::forward);
         end("it continues on its standby");
     }
 

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.containers.machines.link.GuestLink;
 import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.link.Overlay;
@@ -68,6 +69,9 @@ public final class MachineNetwork {
     private Set<InetAddress> machines = Set.of();
     private volatile Map<InetAddress, Route> ways = Map.of();
 
+    /// Where VMs went from this node, until the service directory knows it too.
+    private final Map<InetAddress, Route> forwarded = new ConcurrentHashMap<>();
+
     @Activate
     public MachineNetwork(@Reference Engine engine, @Reference Host host, @Reference StableDirectory directory) {
         this.engine = engine;
@@ -96,6 +100,15 @@ public final class MachineNetwork {
         synchronized void tell() {
             if (told == null) {
                 told = directory.register(new Service(service(lease.address()), Overlay.PROTOCOL, runs));
+            }
+        }
+
+        /// Sends the VM's packets to its new node, beginning with those that arrived during its last pause.
+        void forward(String node) {
+            Open now = open;
+            if (now != null) {
+                forwarded.put(lease.address(), new Route.Node(node));
+                now.overlay().disconnect(link);
             }
         }
 
@@ -152,6 +165,7 @@ public final class MachineNetwork {
                         HYPERVISOR,
                         description.accelerator() + "/" + description.machine()));
         plugs.add(lease.address());
+        forwarded.remove(lease.address());
         return plug;
     }
 
@@ -187,10 +201,16 @@ public final class MachineNetwork {
             now.put(machine, way(machine));
         }
         ways = Map.copyOf(now);
+        forwarded.keySet().removeIf(machine -> !Route.NOWHERE.equals(now.get(machine)));
         if (!wanted.equals(machines)) {
             open.routes().lead(wanted);
             machines = Set.copyOf(wanted);
         }
+    }
+
+    private Route route(InetAddress address) {
+        Route known = ways.getOrDefault(address, Route.LOCAL);
+        return known instanceof Route.Nowhere ? forwarded.getOrDefault(address, known) : known;
     }
 
     private Route way(InetAddress machine) {
@@ -239,7 +259,7 @@ public final class MachineNetwork {
         boolean done = false;
         try {
             MachineRoutes routes = network.machines(own, MTU);
-            Overlay overlay = Overlay.start(tun, own, address -> ways.getOrDefault(address, Route.LOCAL), this::stream);
+            Overlay overlay = Overlay.start(tun, own, this::route, this::stream);
             Registration told =
                     directory.register(new Service(NODES, Overlay.PROTOCOL, Map.of(ADDRESS, own.getHostAddress())));
             open = new Open(own, overlay, routes, told);
@@ -297,6 +317,7 @@ public final class MachineNetwork {
             open = null;
             machines = Set.of();
             ways = Map.of();
+            forwarded.clear();
         }
     }
 }

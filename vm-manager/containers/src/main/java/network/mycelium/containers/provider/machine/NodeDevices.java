@@ -203,6 +203,20 @@ final class NodeDevices implements Devices {
     }
 
     @Override
+    public synchronized void paused(boolean isPaused) {
+        if (plug != null) {
+            plug.link().record(isPaused);
+        }
+    }
+
+    /// The VM continues on another node.
+    synchronized void movedTo(String node) {
+        if (plug != null) {
+            plug.forward(node);
+        }
+    }
+
+    @Override
     public void settle() {
         // The link takes what waits in the socket when a part of it ends.
     }

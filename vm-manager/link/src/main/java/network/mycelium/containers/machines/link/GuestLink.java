@@ -35,6 +35,7 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
     private final Path socket;
     private final Segment segment;
     private final OutputBuffer held;
+    private final InputRecord input = new InputRecord();
     private final Consumer<GuestLink> end;
     private final Selector selector;
     private final Thread thread;
@@ -73,7 +74,19 @@ public final class GuestLink implements GuestOutput, AutoCloseable {
 
     /// Gives a packet to the machine, or drops it. Never waits.
     public void deliver(ByteBuffer packet) {
-        send(packet, true);
+        if (input.accept(packet)) {
+            send(packet, true);
+        }
+    }
+
+    /// Begins or ends keeping a copy of the delivered packets, for a VM that may resume on another node.
+    public void record(boolean isOn) {
+        input.record(isOn);
+    }
+
+    /// Gives the recorded packets and all later ones to the target instead of the VM.
+    void divert(Consumer<ByteBuffer> target) {
+        input.divert(target);
     }
 
     /// Whether the guest responds at its address. Each call sends a probe, whose response a later call reports.

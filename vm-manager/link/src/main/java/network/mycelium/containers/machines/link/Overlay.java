@@ -71,6 +71,16 @@ public final class Overlay implements AutoCloseable {
         return link;
     }
 
+    /// Routes a VM's packets as if it were not connected here, beginning with those that its link has recorded.
+    public void disconnect(GuestLink link) {
+        machines.values().removeIf(one -> one.link == link);
+        link.divert(packet -> {
+            if (!pass(packet)) {
+                drop();
+            }
+        });
+    }
+
     /// Packets that nobody could have, or that nobody may send.
     public long dropped() {
         return dropped.get();

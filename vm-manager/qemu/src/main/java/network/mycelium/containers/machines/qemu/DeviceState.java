@@ -1,15 +1,14 @@
 package network.mycelium.containers.machines.qemu;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
-import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
@@ -17,10 +16,11 @@ import network.mycelium.containers.machines.qemu.spec.Sockets;
 /// Transfers the state of a VM's CPUs and devices from one QEMU to another. It uses QEMU's migration without the
 /// memory, over a socket in the VM's directory.
 final class DeviceState {
-    /// Usual ones have some 300 KB.
+    private static final int USUAL = 640 << 10;
     private static final int LARGEST = 64 << 20;
 
     private static final long LOOK = 200_000;
+    private static final int QUICK_TRIES = 5;
     private static final Map<String, Object> WHERE = Map.of("uri", "unix:" + Sockets.INSIDE.devices());
 
     private DeviceState() {}
@@ -44,18 +44,23 @@ final class DeviceState {
 
     private static byte[] read(QemuProcess qemuProcess, ServerSocketChannel server) throws IOException {
         try (SocketChannel channel = Limit.of(QemuProcess.QUICK, server, server::accept)) {
-            return Limit.of(QemuProcess.QUICK, channel, () -> read(Channels.newInputStream(channel)));
+            return Limit.of(QemuProcess.QUICK, channel, () -> read(channel));
         } catch (IOException e) {
             throw new IOException(qemuProcess.name() + ": cannot save the device state: " + qemuProcess.reason(e), e);
         }
     }
 
-    private static byte[] read(InputStream in) throws IOException {
-        byte[] state = in.readNBytes(LARGEST);
-        if (state.length == LARGEST) {
-            throw new IOException("it is too large");
+    private static byte[] read(SocketChannel channel) throws IOException {
+        ByteBuffer state = ByteBuffer.allocate(USUAL);
+        while (channel.read(state) >= 0) {
+            if (state.position() >= LARGEST) {
+                throw new IOException("it is too large");
+            } else if (!state.hasRemaining()) {
+                state = ByteBuffer.allocate(Math.min(LARGEST, 2 * state.capacity()))
+                        .put(state.flip());
+            }
         }
-        return state;
+        return Arrays.copyOf(state.array(), state.position());
     }
 
     /// @param qemuProcess waits for it
@@ -79,8 +84,9 @@ final class DeviceState {
     /// @param done asked until it is true, or QEMU says that it failed
     private static void await(QemuProcess qemuProcess, Limit.Work<Boolean> done) throws IOException {
         long end = System.nanoTime() + QemuProcess.QUICK.toNanos();
-        while (!done.run()) {
-            Object migration = status(qemuProcess, "query-migrate");
+        for (int tries = 0; !done.run(); tries++) {
+            // The guest waits, and the first tries only miss the end of QEMU's migration thread.
+            Object migration = tries < QUICK_TRIES ? "active" : status(qemuProcess, "query-migrate");
             if ("failed".equals(migration) || "cancelled".equals(migration) || System.nanoTime() > end) {
                 throw new IOException(qemuProcess.name() + ": the transfer of the device state is " + migration);
             }

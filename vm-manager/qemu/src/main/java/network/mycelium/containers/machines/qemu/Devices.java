@@ -47,6 +47,9 @@ public interface Devices extends AutoCloseable {
         return true;
     }
 
+    /// The VM is about to pause, or has resumed. It may not read the packets that arrive in between on this node.
+    default void paused(boolean isPaused) {}
+
     /// Reads all frames that wait in the socket. The VM is paused and sends no more.
     void settle() throws IOException;
 

@@ -98,6 +98,7 @@ public final class Machine implements Guest {
         }
         boolean done = false;
         try {
+            qemuProcess.devices.paused(true);
             qemuProcess.call("stop", Map.of());
             qemuProcess.devices.settle();
             done = true;
@@ -120,6 +121,7 @@ public final class Machine implements Guest {
         try {
             qemuProcess.call("cont", Map.of());
         } finally {
+            qemuProcess.devices.paused(false);
             alone.drainPermits();
             alone.release();
         }

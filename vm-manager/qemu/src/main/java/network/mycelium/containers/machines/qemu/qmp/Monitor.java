@@ -51,7 +51,8 @@ public final class Monitor implements AutoCloseable {
             throws IOException {
         long until = System.nanoTime() + longest.toNanos();
         var monitor = new Monitor(channel(socket, until, runs), events);
-        Thread.ofVirtual().name("monitor").start(monitor::read);
+        // A platform thread: the guest is paused while a checkpoint waits for responses.
+        Thread.ofPlatform().daemon().name("monitor").start(monitor::read);
         try {
             Duration left = Duration.ofNanos(Math.max(1, until - System.nanoTime()));
             monitor.await(monitor.greeting, "its greeting", left);
