@@ -167,7 +167,7 @@ public final class Simplex {
 
     /// When [#tick] is wanted at the latest, unless something happens before.
     public long deadline() {
-        return pacemaker.deadline();
+        return Math.min(pacemaker.deadline(), voter.deadline());
     }
 
     public void tick(long now) {

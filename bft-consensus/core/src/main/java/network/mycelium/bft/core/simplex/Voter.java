@@ -19,6 +19,9 @@ import network.mycelium.identity.core.wire.Hash;
 
 /// The rules of the protocol: what a validator does with a proposal, a vote and a certificate.
 final class Voter {
+    /// A leader waits for its parent to become final for at most this fraction of Δ.
+    private static final int GATHER_PARTS = 10;
+
     private final Replica replica;
     private final Rounds rounds;
     private final Resolver resolver;
@@ -28,6 +31,10 @@ final class Voter {
     private Certificate end;
     /// Whether a leader without requests waited long enough for what was begun to become final by itself.
     private boolean timeoutOver;
+    /// When this view began, and whether its leader is holding its proposal back.
+    private long entered;
+
+    private boolean isGathering;
 
     Voter(Replica replica, Resolver resolver) {
         this.replica = replica;
@@ -160,6 +167,7 @@ final class Voter {
     /// Does all that can be done now.
     void settle() {
         resolver.begin();
+        isGathering = false;
         while (decide() || enter() || notarise() || propose()) {
             // Each step may make the next one possible.
         }
@@ -196,6 +204,7 @@ final class Voter {
         }
         replica.view = ended + 1;
         timeoutOver = false;
+        entered = replica.now;
         return true;
     }
 
@@ -278,6 +287,11 @@ final class Voter {
         if (!waits && !(timeoutOver && replica.unsettled())) {
             return false;
         }
+        // Under load, fewer and fuller blocks cost fewer signatures and syncs.
+        isGathering = parentView > replica.chain.tip().view() && replica.now < gathered();
+        if (isGathering) {
+            return false;
+        }
         propose(replica.chain.block(parent).orElseThrow(), before, waits);
         return true;
     }
@@ -295,6 +309,15 @@ final class Voter {
         rounds.of(replica.view).propose(proposal);
         replica.broadcast(proposal);
         count(vote, true);
+    }
+
+    private long gathered() {
+        return entered + replica.config.delta().toMillis() / GATHER_PARTS;
+    }
+
+    /// When [#settle] is due without an event.
+    long deadline() {
+        return isGathering ? gathered() : Long.MAX_VALUE;
     }
 
     /// What was begun did not become final by itself: a leader without requests proposes an empty block.

@@ -29,6 +29,7 @@
 ///   view, they nullify that view with their vote for the current one. So a nullification ends its view only after
 ///   the previous view has ended.
 /// - Who sees a leader propose two blocks in a view keeps back its vote to finalise, and the two votes as evidence.
+/// - A leader waits a tenth of Δ at most for its parent to become final, and gathers requests meanwhile.
 /// - Votes are verified once a quorum is there, all together.
 ///
 /// Nothing here knows a clock, a thread, a disk or a socket: [network.mycelium.bft.core.simplex.Simplex] is

@@ -1,11 +1,11 @@
 package network.mycelium.bft.provider.replica;
 
-import network.mycelium.libp2p.core.keys.RepeatedStatements;
 import java.util.List;
 import java.util.stream.IntStream;
 import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.identity.core.wire.NodeSignatures;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.core.signing.SignatureCache;
 
 /// Votes and requests signed by the node's key. Thread-safe.
 public final class EnvelopeSignatures implements Signatures {
@@ -13,7 +13,7 @@ public final class EnvelopeSignatures implements Signatures {
     private static final int REMEMBERED = 2_048;
 
     private final NodeSignatures node;
-    private final RepeatedStatements verified = new RepeatedStatements(REMEMBERED);
+    private final SignatureCache verified = new SignatureCache(REMEMBERED);
 
     public EnvelopeSignatures(Envelopes envelopes) {
         this.node = new NodeSignatures(envelopes);

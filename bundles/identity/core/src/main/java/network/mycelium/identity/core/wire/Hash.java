@@ -9,6 +9,17 @@ import java.util.HexFormat;
 public record Hash(long a, long b, long c, long d) implements Comparable<Hash> {
     public static final int SIZE = 32;
 
+    /// Only cloned. A lookup by name uses reflection, and costs more than the hash of a short input.
+    private static final MessageDigest PROTOTYPE = prototype();
+
+    private static MessageDigest prototype() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every Java has SHA-256", e);
+        }
+    }
+
     /// @throws MalformedDocument unless there are 32 bytes
     public static Hash of(byte[] bytes) {
         if (bytes.length != SIZE) {
@@ -21,13 +32,13 @@ public record Hash(long a, long b, long c, long d) implements Comparable<Hash> {
     /// The SHA-256 of the parts one after the other.
     public static Hash sha256(byte[]... parts) {
         try {
-            var digest = MessageDigest.getInstance("SHA-256");
+            var digest = (MessageDigest) PROTOTYPE.clone();
             for (byte[] part : parts) {
                 digest.update(part);
             }
             return of(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("The JDK's SHA-256 can be cloned", e);
         }
     }
 
