@@ -1,6 +1,5 @@
 package network.mycelium.spores.provider.client;
 
-import java.util.concurrent.Future;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -150,7 +150,10 @@ final class Caller {
         }
 
         Answer run() throws CoordinationException {
-            begin();
+            // The known leader nearly always answers, so the other members are listed only if it does not.
+            Optional<PeerId> known = needsLeader(request) ? leader : Optional.empty();
+            boolean listed = known.isEmpty();
+            known.ifPresentOrElse(round::add, this::begin);
             for (boolean first = true; first || left().isPositive(); first = false) {
                 PeerId next = round.poll();
                 if (next != null) {
@@ -159,6 +162,10 @@ final class Caller {
                     if (answer.isPresent()) {
                         return answer.get();
                     }
+                }
+                if (!listed) {
+                    listed = true;
+                    list();
                 }
                 if (round.isEmpty()) {
                     pause();
@@ -174,6 +181,11 @@ final class Caller {
 
         private void begin() {
             asked.clear();
+            list();
+        }
+
+        /// Adds the members that this round has not asked yet.
+        private void list() {
             Set<PeerId> order = new LinkedHashSet<>();
             if (needsLeader(request)) {
                 leader.ifPresent(order::add);
@@ -183,7 +195,9 @@ final class Caller {
             }
             List<PeerId> members = primary.members();
             order.addAll(members);
-            round.addAll(order);
+            order.stream()
+                    .filter(one -> !asked.contains(one) && !round.contains(one))
+                    .forEach(round::add);
             if (order.isEmpty()) {
                 why = primary.why();
             }

@@ -141,7 +141,8 @@ final class CommitBatcher {
                     synchronized (CommitBatcher.this) {
                         refused.put(server, nanos.getAsLong());
                     }
-                    open.forEach(call -> Thread.ofVirtual().name("spores commit").start(() -> sendAlone(call)));
+                    open.forEach(
+                            call -> Thread.ofVirtual().name("spores commit").start(() -> sendAlone(call)));
                 }
                 case Answer forAll -> open.forEach(call -> call.answer.complete(forAll));
             }

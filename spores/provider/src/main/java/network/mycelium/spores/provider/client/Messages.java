@@ -1,13 +1,11 @@
 package network.mycelium.spores.provider.client;
 
-import java.io.ByteArrayOutputStream;
-import network.mycelium.spores.provider.client.Answer.Batched;
-import network.mycelium.spores.provider.client.Request.Batch;
-import java.util.function.Function;
 import com.google.protobuf.UnsafeByteOperations;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException.Kind;
@@ -17,6 +15,7 @@ import network.mycelium.spores.Range;
 import network.mycelium.spores.core.raft.MemberProgress;
 import network.mycelium.spores.core.store.StoreCodec;
 import network.mycelium.spores.core.wire.Fields;
+import network.mycelium.spores.provider.client.Answer.Batched;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Changes;
 import network.mycelium.spores.provider.client.Answer.Elsewhere;
@@ -25,6 +24,7 @@ import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Answer.Refusal;
 import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
 import network.mycelium.spores.provider.client.GroupAdmin.MemberState;
+import network.mycelium.spores.provider.client.Request.Batch;
 import network.mycelium.spores.provider.client.Request.Inspect;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
@@ -66,7 +66,8 @@ final class Messages {
                 return wrap(COMMAND, StoreCodec.encode(submit.command()));
             }
             case Batch batch -> {
-                return wrapAll(BATCH, batch.commands().stream().map(StoreCodec::encode).toList());
+                return wrapAll(
+                        BATCH, batch.commands().stream().map(StoreCodec::encode).toList());
             }
             case Read read ->
                 out.setRead(CoordinationProto.Read.newBuilder()
@@ -159,7 +160,8 @@ final class Messages {
             }
             case Batched batched -> {
                 return wrapAll(
-                        BATCHED, batched.answers().stream().map(Messages::encode).toList());
+                        BATCHED,
+                        batched.answers().stream().map(Messages::encode).toList());
             }
             case Found found -> out.setView(message(found.view()));
             case Changes changes -> out.setChanges(message(changes));

@@ -1,10 +1,8 @@
 package network.mycelium.spores.provider.client;
 
-import network.mycelium.spores.provider.client.Answer.Batched;
-import network.mycelium.spores.provider.client.Request.Batch;
-import java.util.ArrayList;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +31,7 @@ import network.mycelium.spores.core.store.Command.Elapsed;
 import network.mycelium.spores.core.store.Command.Open;
 import network.mycelium.spores.core.store.Command.Renew;
 import network.mycelium.spores.core.store.Result;
+import network.mycelium.spores.provider.client.Answer.Batched;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Changes;
 import network.mycelium.spores.provider.client.Answer.Elsewhere;
@@ -41,6 +40,7 @@ import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Answer.Refusal;
 import network.mycelium.spores.provider.client.GroupAdmin.GroupState;
 import network.mycelium.spores.provider.client.GroupAdmin.MemberState;
+import network.mycelium.spores.provider.client.Request.Batch;
 import network.mycelium.spores.provider.client.Request.Inspect;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;

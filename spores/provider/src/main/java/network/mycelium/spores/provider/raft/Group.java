@@ -1,6 +1,5 @@
 package network.mycelium.spores.provider.raft;
 
-import java.util.function.BiPredicate;
 import static network.mycelium.support.driver.EventLoop.now;
 
 import java.lang.System.Logger;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -195,7 +195,8 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     /// As [#submit], for those of several commands that pass a check against this node's store.
     ///
-    /// @return the results in the order of the commands; empty for one that did not pass. It fails if any command does
+    /// @return the results in the order of the commands; empty for one that did not pass. It fails
+    /// if any command does
     public <C extends Command> CompletableFuture<List<Optional<Result>>> submitAll(
             List<C> commands, BiPredicate<Store, C> check) {
         List<byte[]> encoded = commands.stream().map(StoreCodec::encode).toList();

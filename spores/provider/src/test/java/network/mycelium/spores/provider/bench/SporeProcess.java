@@ -4,7 +4,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +33,13 @@ public final class SporeProcess {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final List<Integer> ports;
+    private final List<PeerId> members;
 
     private SporeProcess(String ports) {
         this.ports = Arrays.stream(ports.split(",")).map(Integer::valueOf).toList();
+        this.members = IntStream.range(0, this.ports.size())
+                .mapToObj(number -> key(number).peerId())
+                .toList();
     }
 
     public static void main(String[] args) throws Exception {
@@ -53,15 +56,9 @@ public final class SporeProcess {
         return new NodeKey(seed);
     }
 
-    private List<PeerId> members() {
-        return IntStream.range(0, ports.size())
-                .mapToObj(number -> PeerId.ofPublicKey(key(number).publicKey().message()))
-                .toList();
-    }
-
     private Swarm swarm(int number) {
         var swarm = new Swarm(key(number), Settings.DEFAULT, new PeerBook()).start();
-        Servers.connect(swarm, members(), ports);
+        Servers.connect(swarm, members, ports);
         return swarm;
     }
 
@@ -74,7 +71,7 @@ public final class SporeProcess {
 
             @Override
             public List<PeerId> members() {
-                return SporeProcess.this.members();
+                return members;
             }
 
             @Override
@@ -89,9 +86,9 @@ public final class SporeProcess {
         swarm.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/" + ports.get(number))));
         var log =
                 SegmentedLog.open(FolderDisk.at(Files.createDirectories(folder)), QUOTA, new SecureRandom()::nextLong);
-        Configuration members =
-                Configuration.of(members().stream().map(PeerId::toString).toArray(String[]::new));
-        TestClients.on(swarm, group(Optional.of(TestGroup.member(swarm, members, log))));
+        Configuration founders =
+                Configuration.of(members.stream().map(PeerId::toString).toArray(String[]::new));
+        TestClients.on(swarm, group(Optional.of(TestGroup.member(swarm, founders, log))));
         System.out.println("ready");
         // Until whoever started it ends.
         System.in.read();
@@ -101,7 +98,6 @@ public final class SporeProcess {
     private void ask() throws Exception {
         GroupCoordination store = TestClients.on(swarm(ports.size()), group(Optional.empty()));
         Coordination patient = store.within(PATIENCE);
-        List<PeerId> members = new ArrayList<>(members());
         Load.serve(new Load.Store() {
             @Override
             public void write(int client, byte[] value) throws Exception {

@@ -1,15 +1,12 @@
 package network.mycelium.spores.provider.client;
 
-import network.mycelium.spores.Transaction.Operation.Get;
-import network.mycelium.spores.provider.client.Answer.Batched;
-import network.mycelium.spores.provider.client.Request.Batch;
-import java.util.Collections;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import network.mycelium.libp2p.Stream;
@@ -36,11 +33,13 @@ import network.mycelium.spores.core.store.Result.Refused;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.provider.access.AccessRules;
+import network.mycelium.spores.provider.client.Answer.Batched;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Elsewhere;
 import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Answer.Refusal;
+import network.mycelium.spores.provider.client.Request.Batch;
 import network.mycelium.spores.provider.client.Request.Inspect;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
@@ -168,7 +167,8 @@ class ServerTest {
 
     @Test
     void a_batch_that_is_too_long_or_has_anything_but_writes_is_refused() throws Exception {
-        byte[] write = Messages.encode(new Submit(new Commit(1, 1, 1, Transaction.of(new Put("a", new byte[1], false)))));
+        byte[] write =
+                Messages.encode(new Submit(new Commit(1, 1, 1, Transaction.of(new Put("a", new byte[1], false)))));
         for (List<byte[]> requests : List.of(
                 Collections.nCopies(Server.MAX_BATCH + 1, write),
                 List.of(Messages.encode(new Submit(new Advance(1_000)))),
