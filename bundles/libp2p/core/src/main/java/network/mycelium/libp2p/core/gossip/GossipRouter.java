@@ -1,21 +1,16 @@
 package network.mycelium.libp2p.core.gossip;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Topic.Verdict;
 import network.mycelium.libp2p.core.gossip.Rpc.Have;
-import network.mycelium.libp2p.core.gossip.Rpc.Prune;
 import network.mycelium.libp2p.core.gossip.Rpc.Subscription;
 import network.mycelium.libp2p.core.gossip.Rpc.Suggested;
 
@@ -58,6 +53,7 @@ public final class GossipRouter {
     private final SeenMessages seen;
     private final LazyGossip lazy;
     private final Map<PeerId, RemotePeer> peers = new LinkedHashMap<>();
+    private final MeshControl control;
     private final Fanouts fanouts;
     private final Map<String, TopicCounts> counts = new HashMap<>();
     private final Map<PeerId, Rpc> pending = new LinkedHashMap<>();
@@ -74,7 +70,8 @@ public final class GossipRouter {
         this.seen = new SeenMessages(
                 new ExpiringSet(config.seenTtl().toMillis(), MAX_SEEN, MAX_SEEN_BYTES), random.nextLong());
         this.lazy = new LazyGossip(config, random);
-        this.fanouts = new Fanouts(config, this::isFitFor, this::candidates);
+        this.control = new MeshControl(self, config, random, output, scores, mesh, peers, this::pending);
+        this.fanouts = new Fanouts(config, this::isFitFor, control::candidates);
     }
 
     // Peers.
@@ -108,13 +105,7 @@ public final class GossipRouter {
 
     /// Peers known to follow a topic.
     public Set<PeerId> followers(String topic) {
-        Set<PeerId> following = new HashSet<>();
-        peers.forEach((id, peer) -> {
-            if (peer.follows(topic)) {
-                following.add(id);
-            }
-        });
-        return following;
+        return control.followers(topic);
     }
 
     public Set<PeerId> mesh(String topic) {
@@ -133,78 +124,18 @@ public final class GossipRouter {
     // Topics.
 
     public void join(String topic, long now) {
-        if (mesh.follows(topic)) {
-            return;
+        if (!mesh.follows(topic)) {
+            control.join(topic, fanouts.remove(topic), now);
+            flush();
         }
-        mesh.join(topic);
-        announce(new Subscription(true, topic));
-        Set<PeerId> sentTo = fanouts.remove(topic);
-        List<PeerId> candidates = candidates(topic, now);
-        candidates.sort(java.util.Comparator.comparing(p -> !sentTo.contains(p)));
-        candidates.stream().limit(config.d()).forEach(peer -> graft(topic, peer, now));
-        flush();
     }
 
     public void leave(String topic, long now) {
-        if (!mesh.follows(topic)) {
-            return;
+        if (mesh.follows(topic)) {
+            control.leave(topic, now);
+            counts.remove(topic);
+            flush();
         }
-        for (PeerId peer : Set.copyOf(mesh.of(topic))) {
-            mesh.remove(topic, peer);
-            pruneWith(
-                    topic,
-                    peer,
-                    others(topic, peer),
-                    config.unsubscribeBackoff().toMillis(),
-                    now);
-        }
-        mesh.leave(topic);
-        counts.remove(topic);
-        announce(new Subscription(false, topic));
-        flush();
-    }
-
-    private void announce(Subscription subscription) {
-        peers.keySet().forEach(peer -> pending(peer).subscriptions().add(subscription));
-    }
-
-    /// In random order, those that could be grafted.
-    private List<PeerId> candidates(String topic, long now) {
-        List<PeerId> found = new ArrayList<>();
-        Set<PeerId> in = mesh.of(topic);
-        peers.forEach((id, peer) -> {
-            if (peer.follows(topic) && !in.contains(id) && !mesh.waits(topic, id, now) && scores.score(id) >= 0) {
-                found.add(id);
-            }
-        });
-        Collections.shuffle(found, java.util.Random.from(random));
-        return found;
-    }
-
-    private void graft(String topic, PeerId peer, long now) {
-        if (mesh.add(topic, peer, now)) {
-            pending(peer).graft().add(topic);
-        }
-    }
-
-    private void pruneWith(String topic, PeerId peer, List<Suggested> others, long backoffMillis, long now) {
-        mesh.backOff(topic, peer, now + backoffMillis);
-        pending(peer).prune().add(new Prune(topic, others, backoffMillis / 1000));
-    }
-
-    /// Whom a peer without fault may turn to instead of this node.
-    private List<Suggested> others(String topic, PeerId peer) {
-        if (scores.score(peer) < 0 || config.prunePeers() == 0) {
-            return List.of();
-        }
-        List<Suggested> others = new ArrayList<>();
-        for (PeerId id : shuffledFollowers(topic, id -> !id.equals(peer) && scores.score(id) >= 0)) {
-            if (others.size() == config.prunePeers()) {
-                break;
-            }
-            output.signedRecord(id).ifPresent(signed -> others.add(new Suggested(id.bytes(), signed)));
-        }
-        return others;
     }
 
     // Messages.
@@ -251,29 +182,14 @@ public final class GossipRouter {
         if (peer == null || !listensTo(from)) {
             return;
         }
-        rpc.subscriptions().forEach(s -> subscription(from, peer, s, now));
+        rpc.subscriptions().forEach(s -> control.subscription(from, peer, s, now));
         rpc.messages().forEach(m -> message(from, m, now));
         rpc.dontWant().forEach(id -> peer.dontWant(id, now));
         have(from, peer, rpc.have(), now);
         want(from, rpc.want());
-        rpc.graft().forEach(topic -> grafted(from, peer, topic, now));
-        rpc.prune().forEach(p -> pruned(from, p, now));
+        rpc.graft().forEach(topic -> control.grafted(from, peer, topic, now));
+        rpc.prune().forEach(p -> control.pruned(from, p, now));
         flush();
-    }
-
-    private void subscription(PeerId from, RemotePeer peer, Subscription subscription, long now) {
-        String topic = subscription.topic();
-        if (!subscription.subscribe()) {
-            peer.unfollow(topic);
-            mesh.remove(topic, from);
-        } else if (peer.follow(topic)
-                // A mesh that lacks peers does not wait for the next heartbeat.
-                && mesh.follows(topic)
-                && mesh.of(topic).size() < config.dLow()
-                && !mesh.waits(topic, from, now)
-                && scores.score(from) >= 0) {
-            graft(topic, from, now);
-        }
     }
 
     private void message(PeerId from, GossipMessage message, long now) {
@@ -377,63 +293,6 @@ public final class GossipRouter {
         }
     }
 
-    private void grafted(PeerId from, RemotePeer peer, String topic, long now) {
-        if (!mesh.follows(topic)) {
-            return;
-        }
-        if (mesh.of(topic).contains(from)) {
-            return;
-        }
-        if (mesh.waits(topic, from, now)) {
-            scores.misbehaved(from, 1);
-            pruneWith(topic, from, List.of(), config.pruneBackoff().toMillis(), now);
-        } else if (scores.score(from) < 0 || mesh.of(topic).size() >= config.dHigh() && !peer.outbound()) {
-            pruneWith(topic, from, others(topic, from), config.pruneBackoff().toMillis(), now);
-        } else {
-            peer.follow(topic);
-            mesh.add(topic, from, now);
-        }
-    }
-
-    private void pruned(PeerId from, Prune prune, long now) {
-        if (!mesh.follows(prune.topic())) {
-            return;
-        }
-        mesh.remove(prune.topic(), from);
-        long backoff = prune.backoffSeconds() <= 0
-                ? config.pruneBackoff().toMillis()
-                : Math.min(prune.backoffSeconds(), 3600) * 1000;
-        mesh.backOff(prune.topic(), from, now + backoff);
-        if (scores.score(from) >= scores.config().acceptPx()) {
-            meet(prune);
-        }
-    }
-
-    /// Only as many as the mesh lacks, so that the suggesting peer cannot choose this node's peers.
-    private void meet(Prune prune) {
-        int there = mesh.of(prune.topic()).size();
-        if (there >= config.dLow()) {
-            return;
-        }
-        List<Suggested> strangers = prune.others().stream()
-                .limit(config.prunePeers())
-                .filter(other -> !isKnown(other))
-                .limit(config.d() - there)
-                .toList();
-        if (!strangers.isEmpty()) {
-            output.meet(strangers);
-        }
-    }
-
-    private boolean isKnown(Suggested other) {
-        try {
-            PeerId id = PeerId.parse(other.peer());
-            return id.equals(self) || peers.containsKey(id);
-        } catch (IllegalArgumentException e) {
-            return true;
-        }
-    }
-
     // Time.
 
     /// Whether no peer waits to return to a mesh. If there is no traffic either, heartbeats only let the scores decay.
@@ -454,7 +313,7 @@ public final class GossipRouter {
         lazy.heartbeat(now, peer -> scores.misbehaved(peer, 1));
         peers.values().forEach(peer -> peer.heartbeat(now));
         for (String topic : mesh.topics()) {
-            maintain(topic, now);
+            control.maintain(topic, tick, now);
             gossip(topic, mesh.of(topic));
         }
         fanouts.heartbeat(now, this::gossip);
@@ -463,40 +322,16 @@ public final class GossipRouter {
         flush();
     }
 
-    private void maintain(String topic, long now) {
-        long backoff = config.pruneBackoff().toMillis();
-        for (PeerId bad : mesh.badlyScored(topic)) {
-            mesh.remove(topic, bad);
-            pruneWith(topic, bad, List.of(), backoff, now);
-        }
-        List<PeerId> wanted = List.copyOf(
-                mesh.wanted(topic, candidates(topic, now), id -> peers.get(id).outbound(), tick));
-        wanted.forEach(peer -> graft(topic, peer, now));
-        for (PeerId surplus : mesh.surplus(topic, id -> peers.get(id).outbound())) {
-            mesh.remove(topic, surplus);
-            pruneWith(topic, surplus, others(topic, surplus), backoff, now);
-        }
-    }
-
     private void gossip(String topic, Set<PeerId> except) {
         List<String> ids = lazy.toTell(topic);
         if (ids.isEmpty()) {
             return;
         }
-        List<PeerId> others = shuffledFollowers(
+        List<PeerId> others = control.shuffledFollowers(
                 topic,
                 p -> !except.contains(p) && scores.score(p) >= scores.config().gossip());
         int count = Math.max(config.dLazy(), (int) (config.gossipFactor() * others.size()));
         others.stream().limit(count).forEach(peer -> pending(peer).have().add(new Have(topic, ids)));
-    }
-
-    /// Sorted before, so that the same chance gives the same order.
-    private List<PeerId> shuffledFollowers(String topic, Predicate<PeerId> fit) {
-        List<PeerId> following = new ArrayList<>(followers(topic));
-        following.removeIf(fit.negate());
-        Collections.sort(following);
-        Collections.shuffle(following, java.util.Random.from(random));
-        return following;
     }
 
     private Rpc pending(PeerId peer) {
