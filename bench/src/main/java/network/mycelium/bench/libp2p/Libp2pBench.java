@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
+import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.testkit.Metric;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -17,6 +18,7 @@ public final class Libp2pBench {
     private static final int WARM_UP = 4;
     private static final int RUNS = 5;
     private static final int MESH = 10;
+    private static final int ECHOES_IN_MESH = 300;
     private static final String NODE_HEAP = "96m";
     private static final String ECHOES = "gossip echoes";
     private static final String NATIVE_ECHOES = ECHOES + ", native signatures";
@@ -255,19 +257,31 @@ public final class Libp2pBench {
                 awaitMesh(node, "ask", 2);
                 awaitMesh(node, "answer", 2);
             }
-            for (int i = 0; i < WARM_UP + RUNS; i++) {
-                List<Double> millis = sorted(nodes.getFirst()
-                        .askObject("gossip", "from", "ask", "to", "answer", "count", 300, "size", 128, "window", 1));
-                if (i >= WARM_UP) {
-                    // There and back is two deliveries.
-                    add(of, "gossip delivery in a mesh of 10, p50", "ms", millis.get(millis.size() / 2) / 2);
-                    add(of, "gossip delivery in a mesh of 10, p99", "ms", millis.get(millis.size() * 99 / 100) / 2);
-                }
+            echo(nodes.getFirst(), WARM_UP * ECHOES_IN_MESH, 1);
+            deliveries(of, nodes.getFirst(), "gossip delivery in a mesh of 10");
+            // Ten JVMs that share two CPUs compile for about so many messages.
+            for (int i = 0; i < of.count(10, 1); i++) {
+                echo(nodes.getFirst(), 2_000, 4);
             }
+            deliveries(of, nodes.getFirst(), "the same, warm");
         } finally {
             for (PeerProcess node : nodes) {
                 node.close();
             }
+        }
+    }
+
+    private static List<Double> echo(PeerProcess asker, int count, int window) throws IOException {
+        return sorted(asker.askObject(
+                "gossip", "from", "ask", "to", "answer", "count", count, "size", 128, "window", window));
+    }
+
+    private void deliveries(Implementation of, PeerProcess asker, String name) throws IOException {
+        for (int i = 0; i < RUNS; i++) {
+            List<Double> millis = echo(asker, ECHOES_IN_MESH, 1);
+            // There and back is two deliveries.
+            add(of, name + ", p50", "ms", millis.get(millis.size() / 2) / 2);
+            add(of, name + ", p99", "ms", millis.get(millis.size() * 99 / 100) / 2);
         }
     }
 
@@ -291,6 +305,8 @@ public final class Libp2pBench {
 
     /// Once it has not changed by a hundredth for three seconds: what the compiler borrowed is given back by then.
     private static double settledRss(PeerProcess peer) throws IOException, InterruptedException {
+        // A connection is idle from its first keepalive on, when its reader gives up the stack of the handshake.
+        Thread.sleep(Settings.DEFAULT.heartbeat());
         double last = peer.askObject("usage").getDouble("rss");
         while (true) {
             Thread.sleep(3000);
