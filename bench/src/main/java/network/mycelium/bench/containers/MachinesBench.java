@@ -26,12 +26,16 @@ public final class MachinesBench {
     private static final int MEBIBYTES = 256;
     private static final String MEMORY_WORK = "memory=8 changed=8";
     /// With `-Ddisk=true` the guest also writes 4 KiB blocks to its disk without pause, and syncs each.
-    private static final String WORK = MEMORY_WORK + (Boolean.getBoolean("disk") ? " disk=4" : "");
+    private static final boolean DISK = Boolean.getBoolean("disk");
+
+    private static final String WORK = MEMORY_WORK + (DISK ? " disk=4" : "");
     private static final String NAME = "shop";
     /// Of one measurement.
     private static final Duration SPAN = Duration.ofSeconds(8);
 
     private static final Pattern ROUND = Pattern.compile("memory: round (\\d+)");
+    private static final Pattern WRITE = Pattern.compile("disk: round (\\d+)");
+    private static final String WRITES = "synced writes of the guest";
     private static final String SPEED = "rounds of the guest";
     private static final String MEDIAN = "round trip, p50";
     private static final String TAIL = "round trip, p99";
@@ -128,6 +132,10 @@ public final class MachinesBench {
         holder.send("ram", "resume", status.getString("guest")).ok();
         figures.value(SPEED, "1/s", with.rounds);
         figures.peer(SPEED, WITHOUT, without.rounds);
+        if (DISK) {
+            figures.value(WRITES, "1/s", with.writes);
+            figures.peer(WRITES, WITHOUT, without.writes);
+        }
         figures.value(MEDIAN, "ms", with.millis(0.5));
         figures.peer(MEDIAN, WITHOUT, without.millis(0.5));
         figures.value(TAIL, "ms", with.millis(0.99));
@@ -135,24 +143,33 @@ public final class MachinesBench {
     }
 
     /// @param rounds of the guest in a second
+    /// @param writes to its disk in a second
     /// @param waits of the client, ascending nanoseconds
-    private record Span(double rounds, List<Long> waits) {
+    private record Span(double rounds, double writes, List<Long> waits) {
         double millis(double part) {
             return waits.get((int) (part * waits.size())) / 1e6;
         }
     }
 
     private Span span() throws Exception {
-        long before = round();
+        String before = console();
         long begun = System.nanoTime();
         Thread.sleep(SPAN);
-        long rounds = round() - before;
-        return new Span(rounds / ((System.nanoTime() - begun) / 1e9), client.waitsSince(begun));
+        String after = console();
+        double seconds = (System.nanoTime() - begun) / 1e9;
+        return new Span(
+                (last(ROUND, after) - last(ROUND, before)) / seconds,
+                DISK ? (last(WRITE, after) - last(WRITE, before)) / seconds : 0,
+                client.waitsSince(begun));
     }
 
-    /// The last one that the guest has told on its console.
-    private long round() throws IOException {
-        return ROUND.matcher(network.container("logs", NAME, "--tail", "5").ok().out())
+    private String console() throws IOException {
+        return network.container("logs", NAME, "--tail", "20").ok().out();
+    }
+
+    /// The last number that the guest has printed.
+    private static long last(Pattern line, String console) {
+        return line.matcher(console)
                 .results()
                 .mapToLong(found -> Long.parseLong(found.group(1)))
                 .max()

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
-import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.testkit.Metric;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -305,8 +304,6 @@ public final class Libp2pBench {
 
     /// Once it has not changed by a hundredth for three seconds: what the compiler borrowed is given back by then.
     private static double settledRss(PeerProcess peer) throws IOException, InterruptedException {
-        // A connection is idle from its first keepalive on, when its reader gives up the stack of the handshake.
-        Thread.sleep(Settings.DEFAULT.heartbeat());
         double last = peer.askObject("usage").getDouble("rss");
         while (true) {
             Thread.sleep(3000);

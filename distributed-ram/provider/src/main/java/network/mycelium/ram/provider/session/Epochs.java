@@ -10,6 +10,9 @@ import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.ram.Guest;
 import network.mycelium.ram.Replica;
@@ -40,6 +43,8 @@ final class Epochs {
     private final Duration interval;
     private final Recent pauses = new Recent();
     private final Packer packer = new Packer();
+    private final ExecutorService copier = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().daemon().name("pages").factory());
     private volatile Replica.Times lastPauses = new Recent().percentiles();
     private volatile String how = "";
     private volatile long dirty;
@@ -65,7 +70,8 @@ final class Epochs {
 
     private void run() {
         try (FileChannel file = FileChannel.open(guest.memory().file(), StandardOpenOption.READ);
-                Arena arena = Arena.ofShared()) {
+                Arena arena = Arena.ofShared();
+                copier) {
             MemorySegment memory = file.map(MapMode.READ_ONLY, 0, guest.memory().bytes(), arena);
             try (DirtyPages pages = DirtyPages.of(guest.memory(), memory)) {
                 how = pages.how();
@@ -183,12 +189,10 @@ final class Epochs {
                 guest.output().hold();
                 packer.pack(Target.DISK, disk.take(true), guest.disk()::read, sending::add);
             }
-            if (fits) {
-                copy(memory, runs, capture);
-            } else {
+            if (!fits) {
                 packer.pack(Target.MEMORY, runs, from(memory), sending::add);
             }
-            devices = guest.devices();
+            devices = fits ? devicesWhileCopying(memory, runs, capture) : guest.devices();
             mark = guest.output().mark();
             sending.ending();
             throttle = sending.throttle();
@@ -221,6 +225,16 @@ final class Epochs {
                 (offset, into) -> into.put(devices, (int) offset, into.remaining()),
                 sending::add);
         sending.end(mark);
+    }
+
+    /// The paused guest leaves a CPU free for the copy.
+    private byte[] devicesWhileCopying(MemorySegment memory, List<Run> runs, MemorySegment capture) throws IOException {
+        var copied = CompletableFuture.runAsync(() -> copy(memory, runs, capture), copier);
+        try {
+            return guest.devices();
+        } finally {
+            copied.join();
+        }
     }
 
     private static void copy(MemorySegment memory, List<Run> runs, MemorySegment capture) {
