@@ -71,7 +71,7 @@ record DistributionCommands(
         values.put("version", updater.running().version());
         values.put("slot", updater.running().slot());
         values.put("platform", PublishedArchives.hostPlatform());
-        values.put("wanted", wanted.orElse(null));
+        values.put("wanted", wanted);
         values.put("state", state(pending));
         values.put("detail", pending.map(Pending::detail).or(settings::disabled).orElse(""));
         values.put(
@@ -145,7 +145,8 @@ record DistributionCommands(
     private SignedArchive read(Path file, Arguments arguments) throws IOException {
         String signature = file + ".sig";
         if (!Files.isRegularFile(file)) {
-            throw new RefusedArchiveException("there is no such file");
+            throw new RefusedArchiveException(
+                    Files.isDirectory(file) ? "it is a directory; give the .tgz file" : "there is no such file");
         }
         if (!Files.isRegularFile(Path.of(signature))) {
             throw new RefusedArchiveException(

@@ -2,6 +2,7 @@ package network.mycelium.repository.delta;
 
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -44,12 +45,17 @@ final class DeltaHistory {
     DeltaHistory(Metrics metrics, InstantSource clock) {
         this.clock = clock;
         attemptsMetric = metrics.counter("mycelium_delta_attempts_total", "Deltas that this node tried.", "result");
+        // A series that starts at 1 shows no increase.
+        for (Result result : Result.values()) {
+            attemptsMetric.with(result.label()).add(0);
+        }
         savedMetric = metrics.counter(
                 "mycelium_delta_saved_bytes_total", "Bytes of bundles minus bytes of the deltas that gave them.");
     }
 
     synchronized void add(BundleRef bundle, BundleDelta delta, Result result, String detail) {
-        attempts.addFirst(new Attempt(clock.instant(), bundle, delta.size(), result, detail));
+        attempts.addFirst(
+                new Attempt(clock.instant().truncatedTo(ChronoUnit.MILLIS), bundle, delta.size(), result, detail));
         if (attempts.size() > MAX_ATTEMPTS) {
             attempts.removeLast();
         }
