@@ -152,7 +152,7 @@ class CommitBatcherTest {
         assertThat(List.of(later.get(0).get(), later.get(1).get())).containsExactly(done(2), done(3));
         assertThat(batcher.isSupported(SERVER)).isFalse();
         assertThat(batcher.isSupported(TestGroup.id(2))).isTrue();
-        nanos += Duration.ofMinutes(1).toNanos();
+        nanos = Duration.ofMinutes(1).toNanos();
         assertThat(batcher.isSupported(SERVER)).isTrue();
     }
 }

@@ -46,7 +46,6 @@ public final class GossipRouter {
     private final PeerId self;
     private final byte[] selfBytes;
     private final GossipConfig config;
-    private final RandomGenerator random;
     private final Output output;
     private final PeerScores scores;
     private final Mesh mesh;
@@ -63,7 +62,6 @@ public final class GossipRouter {
         this.self = self;
         this.selfBytes = self.bytes();
         this.config = config;
-        this.random = random;
         this.output = output;
         this.scores = new PeerScores(scoring, config.heartbeat().toMillis() / 1000.0);
         this.mesh = new Mesh(config, random, scores);
