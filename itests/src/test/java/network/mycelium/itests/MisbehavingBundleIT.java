@@ -165,8 +165,10 @@ class MisbehavingBundleIT {
         String identity = bundle("network.mycelium.identity");
 
         node.send("felix:stop", identity).ok();
-        // `network import` comes from the repository bundle, which runs without identity.
-        assertThat(node.send("help").ok().out()).contains("component:load").doesNotContainPattern("network:(?!import)");
+        // `network import` comes from the repository bundle, and `network move` would load federation.
+        assertThat(node.send("help").ok().out())
+                .contains("component:load")
+                .doesNotContainPattern("network:(?!import|move)");
         assertThat(node.send("node", "status").ok().out()).doesNotContain("\nnetwork ");
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(node.send("node", "health").err())

@@ -165,7 +165,7 @@ class PackagesIT {
                 .doesNotContain("/mnt/ada/lib/mycelium/");
         root.as("root", "sed \"s/^machines=.*/machines=' any '/\" /srv/packages/install.sh >/srv/packages/any.sh")
                 .ok();
-        assertThat(root.as("ada", "bash /srv/packages/any.sh").output()).contains("Java 25 or newer is needed");
+        assertThat(root.as("ada", "bash /srv/packages/any.sh").output()).contains("Java 25 or newer is required");
         assertThat(root.as("ada", INSTALLED).output()).isEqualTo(first);
 
         assertThat(root.as("ada", "cat /srv/packages/install.sh | bash -s -- --from /srv/packages")
