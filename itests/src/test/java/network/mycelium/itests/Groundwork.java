@@ -52,7 +52,10 @@ final class Groundwork {
                     List.of(UP, PATIENT, INIT, join("alder"), join("oak"), "mkdir -p /var/backups")),
             entry(
                     "docs/spores.md#When the majority is lost",
-                    List.of(stop("alder"), stop("oak"), "mycelium node health 2>&1 | grep ': alder, oak'")),
+                    List.of(
+                            stop("alder"),
+                            stop("oak"),
+                            "mycelium node health 2>&1 | grep 'no majority.*: alder, oak'")),
             entry("docs/backup.md#Back up a node", List.of(UP, INIT, PASSPHRASE)),
             entry("docs/backup.md#Restore a node", List.of(LOSS)),
             entry(
