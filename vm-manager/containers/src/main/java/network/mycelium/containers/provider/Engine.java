@@ -39,6 +39,7 @@ import network.mycelium.identity.SealedStatements;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import network.mycelium.support.process.RestartRequest;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.ComponentContext;
 import org.osgi.service.component.annotations.Activate;
@@ -73,7 +74,6 @@ public final class Engine {
     private final Thread opening = Thread.ofVirtual().name("containers-open").unstarted(this::begin);
     private volatile ContainersConfig config;
     private volatile boolean leavesContainers;
-    private volatile boolean processRestarts;
 
     @Activate
     public Engine(
@@ -330,18 +330,13 @@ public final class Engine {
         leavesContainers = true;
     }
 
-    /// As [#leaveContainers], and their network stays too.
-    public void leaveForNextProcess() {
-        processRestarts = true;
-    }
-
     public boolean leavesContainers() {
         return leavesContainers;
     }
 
     private void close(Runtime runtime) {
         try {
-            if (leavesContainers || processRestarts) {
+            if (leavesContainers || RestartRequest.isSet()) {
                 runtime.leave();
             } else {
                 runtime.close();
@@ -363,8 +358,10 @@ public final class Engine {
         try {
             opening.join();
             Parts open = parts();
+            // Containers that run on for the next process keep their network.
+            boolean isUsed =
+                    RestartRequest.isSet() && !open.runtime().containers().isEmpty();
             // Neither waits for the other: a node that ends has little time.
-            boolean isUsed = processRestarts && !open.runtime().containers().isEmpty();
             Thread network =
                     Thread.ofVirtual().name("containers-network").start(isUsed ? () -> {} : open.network()::close);
             close(open.runtime());

@@ -115,7 +115,6 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
             nodeStops = true;
         }
         if (RestartRequest.isSet()) {
-            engine.leaveForNextProcess();
             reconcilers()
                     .flatMap(here -> here.running().stream())
                     .filter(Running::outlivesNode)
