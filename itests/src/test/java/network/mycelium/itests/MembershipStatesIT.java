@@ -57,6 +57,20 @@ class MembershipStatesIT {
         }
     }
 
+    @Test
+    void eco_takes_effect_on_both_ends_of_a_link_without_a_restart() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            List<NodeProcess> all = network.network(2);
+            for (String power : List.of("eco", "normal")) {
+                all.getLast()
+                        .send("node", "config", "network.mycelium.membership", "power=" + power)
+                        .ok();
+                String links = "mycelium_heartbeat_links{power=\"%s\"}".formatted(power);
+                await().atMost(SOON).until(() -> all.stream().allMatch(node -> node.metric(links) == 1));
+            }
+        }
+    }
+
     private static void leavesAndReturns(TestNetwork network, NodeProcess founder, NodeProcess member)
             throws Exception {
         awaitAlive(member, "founder");

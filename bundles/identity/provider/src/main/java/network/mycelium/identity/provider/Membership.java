@@ -155,7 +155,7 @@ final class Membership implements AutoCloseable {
         this.administration =
                 new MemberAdministration(documents, certificates, rotation, signing, contentKeys, audit, self, clock);
         this.clones = new CloneDetector(host, envelopes);
-        this.status = new MembershipStatus(roster, signer, sync, proof, exchange, clones, System.nanoTime());
+        this.status = new MembershipStatus(roster, signer, sync, proof, exchange, clones, presence, System.nanoTime());
         this.topic = node.pubSub().join("/mycelium/%s/statements".formatted(network.id()));
     }
 

@@ -16,6 +16,7 @@ import network.mycelium.identity.provider.health.MembershipMonitor;
 import network.mycelium.identity.provider.health.MembershipReport;
 import network.mycelium.identity.provider.membership.CloneDetector;
 import network.mycelium.identity.provider.membership.MembershipProof;
+import network.mycelium.identity.provider.presence.SwimPresence;
 import network.mycelium.identity.provider.statements.FirstSync;
 import network.mycelium.identity.provider.statements.StatementCompaction;
 import network.mycelium.identity.provider.statements.StatementSigner;
@@ -31,6 +32,7 @@ record MembershipStatus(
         MembershipProof proof,
         StatementExchange exchange,
         CloneDetector clones,
+        SwimPresence presence,
         long started)
         implements MembershipMonitor {
     /// How long the first sync after a start may take.
@@ -57,6 +59,11 @@ record MembershipStatus(
     @Override
     public List<Usage> usage() {
         return roster.documents().store(DocumentStore::usage);
+    }
+
+    @Override
+    public long links(boolean eco) {
+        return presence.links(eco);
     }
 
     @Override

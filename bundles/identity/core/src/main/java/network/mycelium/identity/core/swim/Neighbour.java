@@ -45,7 +45,12 @@ final class Neighbour {
 
     /// The interval of the heartbeats that it is sent. It must have been told of a longer one.
     long beat(Timing timing) {
-        return timing.beat() * (theirs != Pace.NORMAL && ours != Pace.NORMAL ? Timing.ECO_BEAT : 1);
+        return timing.beat() * (isEco() ? Timing.ECO_BEAT : 1);
+    }
+
+    /// Whether both ends have agreed on the longer interval.
+    boolean isEco() {
+        return theirs != Pace.NORMAL && ours != Pace.NORMAL;
     }
 
     /// After how much silence it is missed.

@@ -258,6 +258,13 @@ public final class Swim {
         return neighbours.wanted();
     }
 
+    /// The number of open links on which eco is in effect, or on which it is not.
+    public long links(boolean eco) {
+        return neighbours.all().stream()
+                .filter(one -> one.linked && one.isEco() == eco)
+                .count();
+    }
+
     /// How long ago a member was heard, if this node watches it; 0 else.
     public long silence(long place, long now) {
         Neighbour one = neighbours.get(place);

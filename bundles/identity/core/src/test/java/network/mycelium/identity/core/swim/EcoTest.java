@@ -86,6 +86,16 @@ class EcoTest {
     }
 
     @Test
+    void eco_is_in_effect_on_the_links_whose_other_end_accepts_it() {
+        network.nodes.getLast().earlier = true;
+        savePower(network.nodes.subList(0, 1), true);
+        pass(10);
+
+        assertThat(network.nodes).extracting(node -> node.swim.links(true)).containsExactly(4L, 1L, 1L, 1L, 1L, 0L);
+        assertThat(network.nodes).extracting(node -> node.swim.links(false)).containsExactly(1L, 4L, 4L, 4L, 4L, 5L);
+    }
+
+    @Test
     void one_eco_member_does_not_delay_what_the_others_detect() {
         savePower(network.nodes.subList(0, 1), true);
 

@@ -19,7 +19,7 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// Metrics of memberships, certificates and statement quotas, while the node belongs to a network.
+/// Metrics of memberships, certificates, heartbeat links and statement quotas, while the node belongs to a network.
 @Component
 public final class MembershipMetrics implements MetricSource {
     /// The certificates that end first; alerts need no others.
@@ -46,6 +46,12 @@ public final class MembershipMetrics implements MetricSource {
                         "mycelium_cloned_members",
                         "Members that this node sees running twice.",
                         Stream.of(new Sample("", Map.of(), report.clones().size()))),
+                gauge(
+                        "mycelium_heartbeat_links",
+                        "Links to neighbours, by the power mode that is in effect on them.",
+                        Stream.of(
+                                new Sample("", Map.of("power", "normal"), (double) monitor.links(false)),
+                                new Sample("", Map.of("power", "eco"), (double) monitor.links(true)))),
                 gauge("mycelium_statement_objects", "Objects in a statement quota.", of(usage, Usage::objects)),
                 gauge(
                         "mycelium_statement_quota_objects",

@@ -12,6 +12,9 @@ public interface MembershipMonitor {
 
     List<Usage> usage();
 
+    /// The number of heartbeat links on which eco is in effect, or on which it is not.
+    long links(boolean eco);
+
     /// Compacts all that was removed.
     ///
     /// @param force whether members of unknown or older versions are disregarded

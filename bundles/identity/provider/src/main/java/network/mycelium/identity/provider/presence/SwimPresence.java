@@ -91,6 +91,11 @@ public final class SwimPresence implements Presence, AutoCloseable {
         driver.tell();
     }
 
+    /// See [Swim#links].
+    public long links(boolean eco) {
+        return driver.ask((swim, now) -> swim.links(eco));
+    }
+
     /// Whether a member's version understands compactions; empty if this node has no word of it.
     public Optional<Boolean> compacts(PeerId peer) {
         return driver.ask((swim, now) -> swim.member(RingPosition.of(peer)))
