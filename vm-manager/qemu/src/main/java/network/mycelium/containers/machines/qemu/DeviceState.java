@@ -86,9 +86,11 @@ final class DeviceState {
         long end = System.nanoTime() + QemuProcess.QUICK.toNanos();
         for (int tries = 0; !done.run(); tries++) {
             // The guest waits, and the first tries only miss the end of QEMU's migration thread.
-            Object migration = tries < QUICK_TRIES ? "active" : status(qemuProcess, "query-migrate");
-            if ("failed".equals(migration) || "cancelled".equals(migration) || System.nanoTime() > end) {
-                throw new IOException(qemuProcess.name() + ": the transfer of the device state is " + migration);
+            if (tries >= QUICK_TRIES) {
+                Object migration = status(qemuProcess, "query-migrate");
+                if ("failed".equals(migration) || "cancelled".equals(migration) || System.nanoTime() > end) {
+                    throw new IOException(qemuProcess.name() + ": the transfer of the device state is " + migration);
+                }
             }
             LockSupport.parkNanos(LOOK);
         }
