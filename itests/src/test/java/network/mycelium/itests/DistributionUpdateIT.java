@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.distribution.Assembler;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
@@ -218,7 +219,7 @@ class DistributionUpdateIT {
     }
 
     @Test
-    void containers_keep_running() throws Exception {
+    void containers_keep_running_and_singletons_restart() throws Exception {
         Optional<String> missing = ContainerNetwork.missing();
         assumeTrue(missing.isEmpty(), missing.orElse(""));
         try (var hosts = new ContainerNetwork(temp, 1, network())) {
@@ -226,9 +227,12 @@ class DistributionUpdateIT {
             hosts.push("nginx");
             InetSocketAddress web = hosts.deploy("web", "--image", "nginx", "--port", "80");
             hosts.awaitAnswer(web, "/");
-            List<ProcessHandle> servers = node.processes().stream()
-                    .filter(process -> process.info().command().orElse("").endsWith("nginx"))
-                    .toList();
+            List<ProcessHandle> servers = nginx(node).toList();
+            direct(node, "spores");
+            InetSocketAddress single = hosts.deploy("single", "--image", "nginx", "--once", "--port", "80");
+            hosts.awaitAnswer(single, "/");
+            List<ProcessHandle> fenced =
+                    nginx(node).filter(process -> !servers.contains(process)).toList();
             node.send("component", "load", "updater").ok();
             publish(node, new TestArchives(temp).portable("7.0.0"));
 
@@ -239,7 +243,17 @@ class DistributionUpdateIT {
             assertThat(servers)
                     .isNotEmpty()
                     .allMatch(server -> server.info().command().isPresent());
+            assertThat(fenced)
+                    .isNotEmpty()
+                    .noneMatch(server -> server.info().command().isPresent());
+            hosts.awaitAnswer(single, "/");
+            hosts.undeploy("single");
             hosts.undeploy("web");
         }
+    }
+
+    private static Stream<ProcessHandle> nginx(NodeProcess node) {
+        return node.processes().stream()
+                .filter(process -> process.info().command().orElse("").endsWith("nginx"));
     }
 }

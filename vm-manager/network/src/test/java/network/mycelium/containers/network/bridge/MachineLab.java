@@ -122,6 +122,16 @@ final class MachineLab implements AutoCloseable {
                 .connect(socket, new Lease("02:00:00:00:00:01", MACHINE, 16, ROUTER, ROUTER, "machine", mtu));
     }
 
+    /// Records the machine's packets, as during its last pause on a node.
+    ///
+    /// @return forwards them from that node
+    Runnable record() {
+        GuestLink recording = link;
+        Overlay overlay = overlays.get(place);
+        recording.record(true);
+        return () -> overlay.disconnect(recording);
+    }
+
     /// What QEMU does with its network card and its cable: it takes one after the other.
     private void serve() {
         ByteBuffer frames = ByteBuffer.allocateDirect(1 << 18);

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -87,6 +89,34 @@ class MachineRoutesTest {
                 }
             }
         }
+    }
+
+    /// By UDP, which sends nothing again. This machine is not paused, so it receives the packet on both nodes.
+    @Test
+    void the_packets_of_a_machines_last_pause_follow_it() throws Exception {
+        try (var lab = new MachineLab(folder, 2, 1500);
+                DatagramSocket server = lab.machine().call(() -> new DatagramSocket(PORT));
+                DatagramSocket client = lab.laboratory.host(0).call(DatagramSocket::new)) {
+            echo(lab.machine());
+            server.setSoTimeout(20_000);
+            try (Socket probe = connect(lab.laboratory.host(0), MachineLab.MACHINE.getHostAddress())) {
+                Runnable forward = lab.record();
+                client.send(new DatagramPacket(new byte[] {42}, 1, MachineLab.MACHINE, PORT));
+                assertThat(receive(server)).isEqualTo(42);
+                lab.move(1);
+                talk(probe, 0, 1);
+
+                forward.run();
+
+                assertThat(receive(server)).isEqualTo(42);
+            }
+        }
+    }
+
+    private static int receive(DatagramSocket socket) throws IOException {
+        var packet = new DatagramPacket(new byte[1], 1);
+        socket.receive(packet);
+        return packet.getData()[0];
     }
 
     /// The machine's node has a stream to there from before, and nobody tells it.
