@@ -133,7 +133,8 @@ record FrameworkNode(BundleContext context) implements UpdatedNode {
 
     private static String problem(HealthCheck check) {
         var look = new FutureTask<>(check::look);
-        Thread.ofVirtual().name("trial health").start(look);
+        // A check in an endless computation would starve the other virtual threads.
+        Thread.ofPlatform().daemon().name("trial health").start(look);
         try {
             return look.get(CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).problems().stream()
                     .map(problem -> "reports: " + problem.problem())
@@ -142,6 +143,7 @@ record FrameworkNode(BundleContext context) implements UpdatedNode {
         } catch (ExecutionException e) {
             return "failed: " + e.getCause();
         } catch (TimeoutException e) {
+            look.cancel(true);
             return "does not respond";
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
