@@ -228,7 +228,8 @@ class ApiServerTest {
                 server.writes.upsert(map("last", "1"));
                 assertThat(prompt.readLine()).contains("\"last\"");
             }
-            for (int i = 0; i < 5000; i++) {
+            // More than twice the history, because the watcher may stall with a copy of all of it.
+            for (int i = 0; i < 9000; i++) {
                 server.writes.upsert(map("small", "" + i));
             }
             String received = new String(stalled.getInputStream().readAllBytes(), UTF_8);
