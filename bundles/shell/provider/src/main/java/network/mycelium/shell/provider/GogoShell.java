@@ -205,7 +205,7 @@ public final class GogoShell implements Shell {
             load(called, System.err, cancel -> {}, user);
             arguments = OnDemand.withoutYes(arguments);
         }
-        return ((Function) session.get(called.command().name())).execute(session, arguments);
+        return groups.function(session, called.command().name()).execute(session, arguments);
     }
 
     /// One that is not there may come with a bundle that is still to start, or to be loaded.
@@ -249,9 +249,7 @@ public final class GogoShell implements Shell {
         KnownCommand command = called.command();
         try (ScriptSession session = session(in, out, error, new State(user.directory(), Map.of()), user)) {
             onCancel.accept(session::close);
-            if (!(session.gogo().get(command.name()) instanceof Function function)) {
-                return failed("The command " + command.name() + " is no longer available.", null);
-            }
+            Function function = groups.function(session.gogo(), command.name());
             List<Object> arguments = new ArrayList<>(called.arguments());
             threads.setStreams(in, out, error);
             try {

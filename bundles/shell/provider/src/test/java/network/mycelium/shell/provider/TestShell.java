@@ -62,6 +62,9 @@ public final class TestShell {
     /// Commands of components that are not loaded.
     public LoadableCommands loadable;
 
+    /// Whether Gogo is not yet told of new commands, as while they are being registered.
+    public boolean gogoLags;
+
     final BootGate boot;
     private final int startLevel;
     private volatile ServiceListener listener;
@@ -121,7 +124,9 @@ public final class TestShell {
         commands.add(reference);
         String scope = properties.get(CommandProcessor.COMMAND_SCOPE).toString();
         String name = properties.get(CommandProcessor.COMMAND_FUNCTION).toString();
-        gogo.addCommand(scope, target, name);
+        if (!gogoLags) {
+            gogo.addCommand(scope, target, name);
+        }
         listener.serviceChanged(new ServiceEvent(ServiceEvent.REGISTERED, reference));
         return Fakes.of(ServiceRegistration.class, Map.of("unregister", Fakes.doing(a -> {
             commands.remove(reference);

@@ -66,7 +66,7 @@ public final class CommandGroups {
     /// A group, and what it said that its commands are.
     private record Brought(CommandGroup group, CommandList list) {}
 
-    private record Registered(CommandGroup by, ServiceRegistration<?> service) {}
+    private record Registered(CommandGroup by, Function function, ServiceRegistration<?> service) {}
 
     @Activate
     public CommandGroups(BundleContext context) {
@@ -117,10 +117,24 @@ public final class CommandGroups {
             }
         }
         wanted.forEach((name, now) -> registered.computeIfAbsent(
-                name,
-                key -> new Registered(
-                        now.getKey().group(),
-                        register(now.getKey().list().scope(), now.getKey().group(), now.getValue()))));
+                name, key -> register(now.getKey().list().scope(), now.getKey().group(), now.getValue())));
+    }
+
+    /// What runs a command. Gogo learns of a new command only after the service registry has it.
+    ///
+    /// @param name `scope:name`
+    /// @throws IllegalStateException if the command has gone
+    public Function function(CommandSession session, String name) {
+        if (session.get(name) instanceof Function function) {
+            return function;
+        }
+        synchronized (this) {
+            Registered there = registered.get(name);
+            if (there == null) {
+                throw new IllegalStateException("The command " + name + " is no longer available.");
+            }
+            return there.function();
+        }
     }
 
     /// By `scope:name`, in the order of the groups.
@@ -192,7 +206,7 @@ public final class CommandGroups {
                 .containsAll(scopes);
     }
 
-    private ServiceRegistration<?> register(String scope, CommandGroup group, Command command) {
+    private Registered register(String scope, CommandGroup group, Command command) {
         Dictionary<String, Object> properties = new Hashtable<>();
         properties.put(CommandProcessor.COMMAND_SCOPE, scope);
         properties.put(CommandProcessor.COMMAND_FUNCTION, command.name());
@@ -207,7 +221,7 @@ public final class CommandGroups {
                 scope + ":" + command.name(),
                 arguments,
                 () -> answer(scope, group, command, session, arguments));
-        return context.registerService(Function.class, function, properties);
+        return new Registered(group, function, context.registerService(Function.class, function, properties));
     }
 
     /// Who asks for JSON gets the error as JSON too.

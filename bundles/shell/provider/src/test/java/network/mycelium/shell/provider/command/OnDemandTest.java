@@ -124,6 +124,14 @@ class OnDemandTest {
     }
 
     @Test
+    void a_command_runs_as_soon_as_the_service_registry_has_it() {
+        shell.gogoLags = true;
+        shell.loadable = loading(Duration.ofHours(1), () -> weather.register(shell));
+        TestShell.Answer answer = shell.run(OPERATOR, "weather", "today", "Oslo");
+        assertThat(answer.out()).as(answer.err()).isEqualTo("today in [Oslo]\n");
+    }
+
+    @Test
     void a_component_that_does_not_come_is_not_waited_for_without_end() {
         shell.loadable = loading(Duration.ofMillis(1), () -> {});
         TestShell.Answer answer = shell.run(OPERATOR, "weather", "today", "Oslo");
