@@ -12,6 +12,7 @@ import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.Supervised;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// The runs of a container's program, one after the other: a thread waits for the end of each, and begins the next if
 /// there should be one.
@@ -86,10 +87,10 @@ final class Lifecycle {
             begun(first, 0);
             follow(first);
         } catch (IOException e) {
-            Supervised.remove(machine, place, spec.id());
+            removeRemains();
             throw new RuntimeFault(spec.id() + " cannot be started: " + e, e);
         } catch (RuntimeFault e) {
-            Supervised.remove(machine, place, spec.id());
+            removeRemains();
             throw e;
         }
     }
@@ -357,10 +358,28 @@ final class Lifecycle {
     }
 
     void remove() throws RuntimeFault {
-        stop();
-        synchronized (this) {
-            change(now.in(State.REMOVED));
+        uninterruptibly(() -> {
+            stop();
+            synchronized (this) {
+                change(now.in(State.REMOVED));
+            }
+            Supervised.remove(machine, place, spec.id());
+        });
+    }
+
+    private void removeRemains() throws RuntimeFault {
+        uninterruptibly(() -> Supervised.remove(machine, place, spec.id()));
+    }
+
+    /// A container that is half removed keeps its name, so that no other can start under it.
+    private static void uninterruptibly(Uninterruptible.Cleanup<RuntimeFault> removal) throws RuntimeFault {
+        try {
+            Uninterruptible.run("container-removal", removal::run);
+        } catch (IllegalStateException e) {
+            if (e.getCause() instanceof RuntimeFault fault) {
+                throw fault;
+            }
+            throw e;
         }
-        Supervised.remove(machine, place, spec.id());
     }
 }

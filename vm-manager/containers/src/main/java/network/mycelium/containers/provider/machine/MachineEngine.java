@@ -36,6 +36,7 @@ import network.mycelium.identity.SealedStatements;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.Replication;
 import network.mycelium.ram.Standby;
+import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -174,7 +175,8 @@ public final class MachineEngine implements Host {
         } catch (IOException | RuntimeException e) {
             forget(name);
             if (launch.attachment().isPresent()) {
-                disks.store().abandon(launch.attachment().get().disk());
+                Uninterruptible.cleanUp(
+                        () -> disks.store().abandon(launch.attachment().get().disk()));
             }
             throw e;
         }

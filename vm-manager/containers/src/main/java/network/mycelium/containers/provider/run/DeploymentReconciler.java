@@ -334,6 +334,9 @@ final class DeploymentReconciler {
         }
         try {
             return work.call();
+        } catch (Exception e) {
+            // Channels and processes report an interrupt as a failure of their own.
+            throw Thread.interrupted() ? (Exception) new InterruptedException().initCause(e) : e;
         } finally {
             synchronized (this) {
                 waiting = null;

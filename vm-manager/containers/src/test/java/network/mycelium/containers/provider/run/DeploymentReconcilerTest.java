@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
+import java.nio.channels.ClosedByInterruptException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -46,6 +48,7 @@ class DeploymentReconcilerTest {
     private final List<String> happened = new CopyOnWriteArrayList<>();
     private final List<Container> found = new ArrayList<>();
     private volatile Exception refusal;
+    private volatile Callable<Object> slowStep = () -> null;
     private DeploymentReconciler web;
 
     private final TaskLauncher launcher = new TaskLauncher() {
@@ -59,6 +62,7 @@ class DeploymentReconcilerTest {
             if (refusal != null) {
                 throw refusal;
             }
+            context.interruptibly(slowStep);
             var container =
                     new FakeContainer("web-" + deployment.revision(), Map.of(Specs.DOCUMENT, context.document()));
             made.add(container);
@@ -126,6 +130,23 @@ class DeploymentReconcilerTest {
         web.look();
         String revision = made.get(container).id.substring("web-".length());
         await(() -> happened.contains("serves " + revision) && web.health().state() == State.HEALTHY);
+    }
+
+    @Test
+    void a_start_that_a_new_revision_interrupts_is_no_failure() throws Exception {
+        String next = WEB.replace("\"revision\": 1", "\"revision\": 2");
+        var seen = new CopyOnWriteArrayList<State>();
+        slowStep = () -> {
+            slowStep = () -> seen.add(web.health().state());
+            web.want(next);
+            throw new ClosedByInterruptException();
+        };
+        begin(WEB);
+
+        healthy(0);
+
+        assertThat(made.getFirst().id).isEqualTo("web-2");
+        assertThat(seen).containsExactly(State.STARTING);
     }
 
     @AfterEach

@@ -33,6 +33,7 @@ import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.ram.GuestHost;
 import network.mycelium.ram.Standby;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// The virtual machines of this node. Thread-safe.
 public final class Machines implements GuestHost {
@@ -202,9 +203,11 @@ public final class Machines implements GuestHost {
             qemuProcess = new QemuProcess(
                     description, sockets, runtime.start(container.build()), devices, events(spec.name()));
         } catch (RuntimeFault | IOException e) {
-            devices.close();
-            devices.remove();
-            Folders.remove(sockets.folder());
+            Uninterruptible.cleanUp(() -> {
+                devices.close();
+                devices.remove();
+                Folders.remove(sockets.folder());
+            });
             throw new IOException(e.getMessage(), e);
         }
         try {

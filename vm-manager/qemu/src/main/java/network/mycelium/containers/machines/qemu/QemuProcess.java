@@ -15,6 +15,7 @@ import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.log.LogQuery;
 import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// A QEMU in its container, with what its node has of it. Whatever the guest does, each call ends in time. Thread-safe.
 final class QemuProcess {
@@ -164,14 +165,16 @@ final class QemuProcess {
     /// Ends all of it, and leaves nothing but logs.
     void remove() throws IOException {
         toEnd();
-        try (devices) {
-            closeMonitor();
-            container.remove();
-        } catch (RuntimeFault e) {
-            throw new IOException(e.getMessage(), e);
-        }
-        devices.remove();
-        Folders.remove(sockets.folder());
+        Uninterruptible.cleanUp(() -> {
+            try (devices) {
+                closeMonitor();
+                container.remove();
+            } catch (RuntimeFault e) {
+                throw new IOException(e.getMessage(), e);
+            }
+            devices.remove();
+            Folders.remove(sockets.folder());
+        });
     }
 
     /// Lets it run on.

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
 import network.mycelium.containers.machines.qemu.spec.Hardware;
@@ -83,6 +84,30 @@ class MachinesTest {
             String why =
                     assertThrows(IOException.class, () -> machines.start(older)).getMessage();
             assertTrue(why.startsWith("web does not run: qemu-system-x86_64: unsupported machine type"), why);
+            assertEquals(List.of(), runtime.containers());
+            assertTrue(Files.notExists(folder.resolve("one-m/web")));
+        }
+    }
+
+    @Test
+    void an_interrupted_start_or_removal_leaves_nothing_in_the_way_of_the_next() throws Exception {
+        try (var lab = new Lab(folder);
+                var runtime = lab.runtime("one")) {
+            var first = new AtomicBoolean(true);
+            Machines machines = lab.machines(runtime, "one", _ -> {
+                if (first.getAndSet(false)) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+
+            assertThrows(IOException.class, () -> machines.start(spec("web", "")));
+            assertTrue(Thread.interrupted());
+            assertEquals(List.of(), runtime.containers());
+
+            Machine machine = machines.start(spec("web", ""));
+            Thread.currentThread().interrupt();
+            machine.remove();
+            assertTrue(Thread.interrupted());
             assertEquals(List.of(), runtime.containers());
             assertTrue(Files.notExists(folder.resolve("one-m/web")));
         }

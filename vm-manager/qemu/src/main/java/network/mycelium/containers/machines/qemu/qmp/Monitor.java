@@ -70,7 +70,9 @@ public final class Monitor implements AutoCloseable {
             try {
                 return SocketChannel.open(UnixDomainSocketAddress.of(socket));
             } catch (IOException e) {
-                if (last) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new IOException("Interrupted while waiting for QEMU's monitor", e);
+                } else if (last) {
                     throw new IOException("QEMU offers no monitor at " + socket, e);
                 }
             }

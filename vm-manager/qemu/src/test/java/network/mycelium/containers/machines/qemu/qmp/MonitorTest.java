@@ -51,6 +51,16 @@ class MonitorTest {
         server.close();
     }
 
+    @Test
+    void an_interrupt_ends_the_wait_for_the_socket() {
+        Thread.currentThread().interrupt();
+
+        var failure = assertThrows(IOException.class, () -> Monitor.connect(socket, LONG, () -> true, (_, _) -> {}));
+
+        assertTrue(Thread.interrupted());
+        assertEquals("Interrupted while waiting for QEMU's monitor", failure.getMessage());
+    }
+
     /// Says the first line at once, then one for each that it hears, then ends if it should.
     private void say(boolean ends, List<String> lines) {
         Thread.ofVirtual().start(() -> {
