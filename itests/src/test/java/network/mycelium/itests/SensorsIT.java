@@ -142,8 +142,11 @@ class SensorsIT {
 
             again.send("component", "unload", "telemetry").ok();
             awaitReleased(again);
+            long unloaded = System.currentTimeMillis();
             again.send("component", "load", "telemetry").ok();
             publishUntilStored(again, 24);
+            // Only a series that was sampled since the load gets a stale marker.
+            awaitSeries(again, "timestamp(mycelium_sensor_silent{device='bed-1'}) * 1000 > " + unloaded, 1);
             sensor(again, "remove greenhouse").ok();
             awaitReleased(again);
             awaitSeries(again, "sensor_temperature or mycelium_sensor_silent", 0);
