@@ -76,6 +76,12 @@ class ContainerPagesIT {
         cedar.send("node", "maintenance", "30").ok();
         await().atMost(SOON).until(() -> inMaintenance(founder) == 2);
         network.deploy("db", "--image", "redis", "--volume", "data:/data");
+        NodeProcess birch = network.nodes.get(1);
+        assertThat(birch.send("volume", "export", "db_data", temp + "/live.tar")
+                        .ok()
+                        .out())
+                .contains("A container still uses the volume.");
+        assertThat(birch.send("volume", "remove", "db_data", "--yes").err()).contains("is in use by a container");
         cedar.send("node", "maintenance", "off").ok();
         cedar.send("component", "load", "containers").ok();
         follow("docs/volumes.md", Map.of("birch", "node1", "cedar", "node2"));

@@ -30,6 +30,7 @@ import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.VolumeArchives;
 import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.containers.provider.volume.VolumeUse;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
@@ -63,6 +64,7 @@ public final class VolumeCommands implements CommandGroup {
 
     private final PinnedVolumes pinned;
     private final VolumeStore store;
+    private final VolumeUse use;
     private final VolumeArchives archives;
     private final InstanceStates states;
     private final Director director;
@@ -83,6 +85,7 @@ public final class VolumeCommands implements CommandGroup {
             @Reference Host host) {
         this.pinned = pinned;
         this.store = volumes.store();
+        this.use = new VolumeUse(store, pinned);
         this.archives = new VolumeArchives(store, sealed);
         this.replicated = new ReplicatedCommands(copies, volumes, archives, states, identity, host.id());
         this.states = states;
@@ -164,13 +167,15 @@ public final class VolumeCommands implements CommandGroup {
     }
 
     private String export(String name, Path file) throws Exception {
+        boolean isLive = false;
         if (find(name).isEmpty() && replicated.exists(name)) {
             replicated.export(name(name), file);
         } else {
             boolean encrypted = here(name).encrypted();
+            isLive = use.isUsed(name);
             archives.export(name(name), encrypted, file);
         }
-        return "Exported %s to %s.".formatted(name, file);
+        return "Exported %s to %s.%s".formatted(name, file, isLive ? " A container still uses the volume." : "");
     }
 
     private Stream<Located> copies() {
@@ -261,7 +266,7 @@ public final class VolumeCommands implements CommandGroup {
         }
         Optional<VolumeInfo> old = find(name.toString());
         if (old.isPresent()) {
-            requireUnused(name.toString());
+            use.requireUnused(name.toString());
             Confirmation.requireYes(
                     yes,
                     "The import would replace %s (%s), which would be kept under another name."
@@ -285,13 +290,6 @@ public final class VolumeCommands implements CommandGroup {
         return told;
     }
 
-    private void requireUnused(String name) throws IOException {
-        if (store.isUsed(name)) {
-            throw new IOException(
-                    "The volume %s is in use by a container. Scale its deployment to 0 first.".formatted(name));
-        }
-    }
-
     private Optional<Role> role(String name) {
         return copies().filter(
                         one -> one.peer().equals(self) && one.copy().name().equals(name))
@@ -305,7 +303,7 @@ public final class VolumeCommands implements CommandGroup {
             return replicated.remove(name(name), a.has(YES));
         }
         VolumeInfo volume = here(name);
-        requireUnused(name);
+        use.requireUnused(name);
         String what = switch (role(name).orElse(Role.RETAINED)) {
             case CURRENT, STANDBY -> "It is the current copy.";
             case STALE -> "Another node has the current copy.";

@@ -1,0 +1,49 @@
+package network.mycelium.containers.provider.volume;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.volumes.VolumeStore;
+
+/// Tells whether a container uses a local volume. A container outlasts its replica by the drain time, and may write its
+/// last data only when it stops, so one that is about to stop is awaited.
+public record VolumeUse(VolumeStore store, PinnedVolumes pinned) {
+    /// For the drain and the cleanup, beside the container's own stop timeout.
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(45);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    public boolean isUsed(String name) throws IOException, InterruptedException {
+        List<Deployment> users = VolumeName.parse(name).map(this::users).orElse(List.of());
+        if (users.stream().allMatch(user -> user.replicas() == 0)) {
+            long stopSeconds = users.stream()
+                    .mapToLong(user -> user.program().stopSeconds())
+                    .max()
+                    .orElse(0);
+            long deadline =
+                    System.nanoTime() + STOP_TIMEOUT.plusSeconds(stopSeconds).toNanos();
+            while (store.isUsed(name) && deadline - System.nanoTime() > 0) {
+                Thread.sleep(POLL);
+            }
+        }
+        return store.isUsed(name);
+    }
+
+    public void requireUnused(String name) throws IOException, InterruptedException {
+        if (isUsed(name)) {
+            throw new IOException(
+                    "The volume %s is in use by a container. Scale its deployment to 0 first.".formatted(name));
+        }
+    }
+
+    private List<Deployment> users(VolumeName name) {
+        return name
+                .sharedIn()
+                .map(pinned::sharing)
+                .orElseGet(() -> pinned.deployed(name.instance()).stream().toList())
+                .stream()
+                .filter(deployment -> name.in(deployment).isPresent())
+                .toList();
+    }
+}
