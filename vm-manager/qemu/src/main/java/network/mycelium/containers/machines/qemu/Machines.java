@@ -112,6 +112,7 @@ public final class Machines implements GuestHost {
 
     @Override
     public Standby standby(String name, byte[] description) throws IOException {
+        Description.read(description).requireResumable();
         return waiting(name, description);
     }
 

@@ -52,6 +52,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
     ///
     /// @param goesOn if false, the VM stays paused and its disk is not copied
     static Snapshot take(Machine machine, Path folder, boolean goesOn) throws IOException {
+        machine.qemuProcess().description.requireResumable();
         if (Files.exists(folder)) {
             throw new IOException("The path " + folder + " already exists");
         }

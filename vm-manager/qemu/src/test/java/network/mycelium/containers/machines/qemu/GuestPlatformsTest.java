@@ -1,6 +1,7 @@
 package network.mycelium.containers.machines.qemu;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,7 +20,10 @@ import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// VMs as a node of another architecture runs them. Their CPU is emulated, so nothing here shows that KVM works.
 class GuestPlatformsTest {
@@ -48,33 +52,66 @@ class GuestPlatformsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "riscv-virt-7.2, tcg, false",
+        "riscv-virt-10.1, tcg, false",
+        "riscv-virt-10.2, tcg, true",
+        "riscv-virt-7.2, kvm, true",
+        "virt-7.2, tcg, true"
+    })
+    void only_an_emulated_riscv64_vm_of_an_older_qemu_cannot_resume(
+            String machine, String accelerator, boolean resumes) {
+        var description = new Description(spec(GuestPlatform.RISCV64, "auto"), machine, accelerator, "");
+        if (resumes) {
+            assertDoesNotThrow(description::requireResumable);
+        } else {
+            assertThrows(IOException.class, description::requireResumable);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void a_riscv64_guest_boots_and_keeps_running_when_its_state_cannot_be_saved() throws Exception {
+        Path guest = guest("riscv64");
+        try (var lab = new Lab(folder);
+                var runtime = lab.runtime("one")) {
+            String program = probed(GuestPlatform.RISCV64).program();
+            var older = new Qemu(program, "riscv-virt-7.2", Qemu.TRANSLATION);
+            Machines machines = lab.machines(runtime, "one", older, guest);
+            Hardware hardware = spec(GuestPlatform.RISCV64, "auto").hardware();
+            Machine machine =
+                    machines.start(new MachineSpec("web", "guest", 256 << 20, 1, "", Optional.empty(), hardware));
+            try {
+                Lab.awaitSaid(machine, "guest: riscv64 with %d bytes on eth0".formatted(4 << 20));
+                for (Executable save : List.<Executable>of(
+                        () -> machine.snapshot(folder.resolve("kept")),
+                        () -> machines.standby("web", machine.description()))) {
+                    String why = assertThrows(IOException.class, save).getMessage();
+                    assertTrue(why.endsWith("boot it with QEMU 10.2 or later"), why);
+                }
+                Lab.awaitSaid(machine, "guest: round 3");
+            } finally {
+                machine.remove();
+            }
+        }
+    }
+
     @Test
     @Tag("slow")
     void an_arm64_guest_boots_and_resumes_from_a_snapshot() throws Exception {
-        bootsAndResumes(GuestPlatform.ARM64, "aarch64");
-    }
-
-    @Test
-    @Tag("slow")
-    void a_riscv64_guest_boots_and_resumes_from_a_snapshot() throws Exception {
-        bootsAndResumes(GuestPlatform.RISCV64, "riscv64");
-    }
-
-    private void bootsAndResumes(GuestPlatform platform, String uname) throws Exception {
-        Path guest = guest(uname);
+        Path guest = guest("aarch64");
         try (var lab = new Lab(folder);
                 var runtime = lab.runtime("one");
                 var other = lab.runtime("two")) {
-            Qemu qemu = probed(platform);
+            Qemu qemu = probed(GuestPlatform.ARM64);
             Machines machines = lab.machines(runtime, "one", qemu, guest);
-            MachineSpec spec = spec(platform, "auto");
-            Machine machine = machines.start(
-                    platform == GuestPlatform.ARM64
-                            ? spec
-                            : new MachineSpec("web", "guest", 256 << 20, 1, "", Optional.empty(), spec.hardware()));
+            Machine machine = machines.start(spec(GuestPlatform.ARM64, "auto"));
             Snapshot snapshot;
             try {
-                Lab.awaitSaid(machine, "guest: %s with %d bytes on eth0".formatted(uname, 4 << 20));
+                Lab.awaitSaid(machine, "guest: aarch64 with %d bytes on eth0".formatted(4 << 20));
+                // The guest then sleeps, so that only its timer can start another round.
+                Lab.awaitSaid(machine, "guest: round 2");
                 snapshot = machine.snapshot(folder.resolve("kept"));
             } finally {
                 machine.remove();

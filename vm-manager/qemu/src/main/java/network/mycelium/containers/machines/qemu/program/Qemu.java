@@ -19,6 +19,8 @@ public record Qemu(String program, String machine, String accelerator) {
     public static final String PROGRAM = GuestPlatform.HERE.program();
 
     public static final String TRANSLATION = "tcg";
+    /// The first version that saves the timers of an emulated riscv64 CPU.
+    public static final String RISCV_TIMERS = "10.2";
     /// Translated code, beside the guest's memory; the usual size would be a quarter of the host's.
     private static final int TRANSLATED_MEBIBYTES = 64;
 
@@ -100,6 +102,13 @@ public record Qemu(String program, String machine, String accelerator) {
     public boolean makes(String other) {
         return other.matches(platform().machinePrefix() + "[0-9]{1,3}\\.[0-9]{1,3}")
                 && number(other) <= number(machine);
+    }
+
+    /// Whether a VM's saved state includes its timers. Without them, a guest that resumes never wakes up.
+    public boolean savesTimers() {
+        return platform() != GuestPlatform.RISCV64
+                || !accelerator.equals(TRANSLATION)
+                || makes(platform().machinePrefix() + RISCV_TIMERS);
     }
 
     private static int number(String machine) {

@@ -120,6 +120,17 @@ public record Description(MachineSpec spec, String machine, String accelerator, 
                 : Optional.empty();
     }
 
+    /// @throws IOException if the guest would hang after its state is loaded into another QEMU
+    public void requireResumable() throws IOException {
+        GuestPlatform platform = GuestPlatform.ofMachine(machine).orElse(GuestPlatform.HERE);
+        if (!new Qemu(platform.program(), machine, accelerator).savesTimers()) {
+            throw new IOException(
+                    ("%s supports no snapshot, migration or standby, because QEMU does not save the timers"
+                                    + " of an emulated riscv64 CPU; boot it with QEMU %s or later")
+                            .formatted(spec.name(), Qemu.RISCV_TIMERS));
+        }
+    }
+
     /// The QEMU that makes this machine on this node.
     ///
     /// @throws IOException if this node's cannot
