@@ -112,7 +112,10 @@ public final class Machines implements GuestHost {
 
     @Override
     public Standby standby(String name, byte[] description) throws IOException {
-        Description.read(description).requireResumable();
+        Description wanted = Description.read(description);
+        // First, because another node wrote the machine type, which may have no version.
+        wanted.with(qemu);
+        wanted.requireResumable();
         return waiting(name, description);
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
+import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import org.junit.jupiter.api.Tag;
@@ -110,6 +111,17 @@ class MachinesTest {
             assertTrue(Thread.interrupted());
             assertEquals(List.of(), runtime.containers());
             assertTrue(Files.notExists(folder.resolve("one-m/web")));
+        }
+    }
+
+    @Test
+    void a_standby_with_a_malformed_machine_type_is_refused() throws Exception {
+        try (var lab = new Lab(folder);
+                var runtime = lab.runtime("one")) {
+            Machines machines = lab.machines(runtime, "one", container -> {});
+            byte[] description = new Description(spec("web", ""), "riscv-virt-x", Qemu.TRANSLATION, "").bytes();
+
+            assertThrows(IOException.class, () -> machines.standby("web", description));
         }
     }
 
