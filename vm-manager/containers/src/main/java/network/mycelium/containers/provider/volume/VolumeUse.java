@@ -33,7 +33,8 @@ public record VolumeUse(VolumeStore store, PinnedVolumes pinned) {
     public void requireUnused(String name) throws IOException, InterruptedException {
         if (isUsed(name)) {
             throw new IOException(
-                    "The volume %s is in use by a container. Scale its deployment to 0 first.".formatted(name));
+                    "The volume %s is in use by a container. Scale its deployment to 0 first, or wait until the container has stopped."
+                            .formatted(name));
         }
     }
 
