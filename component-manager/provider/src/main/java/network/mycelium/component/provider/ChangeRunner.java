@@ -32,6 +32,7 @@ import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore;
+import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -336,8 +337,7 @@ final class ChangeRunner {
 
         private void undo() {
             // An interrupt must not keep the old bundles from starting.
-            boolean interrupted = Thread.interrupted();
-            try {
+            Uninterruptible.cleanUp(() -> {
                 report(restorer.restore(
                         draft.next(),
                         draft.before(),
@@ -345,11 +345,7 @@ final class ChangeRunner {
                         stoppedOld ? wereStarted : Set.of(),
                         readyTimeout.get()));
                 state.ifPresent(StateTransfer::undo);
-            } finally {
-                if (interrupted) {
-                    Thread.currentThread().interrupt();
-                }
-            }
+            });
         }
 
         private void report(List<String> problems) {

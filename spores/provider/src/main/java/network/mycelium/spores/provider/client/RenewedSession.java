@@ -13,6 +13,7 @@ import network.mycelium.spores.Lock;
 import network.mycelium.spores.Session;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Outcome;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// A session that is renewed by a thread of its own, three times in its life, until it is closed or has ended.
 final class RenewedSession implements Session {
@@ -127,15 +128,13 @@ final class RenewedSession implements Session {
 
     /// Who was interrupted should not keep others waiting for what it gives back.
     private void uninterrupted(Call call, Runnable otherwise) {
-        boolean interrupted = Thread.interrupted();
-        try {
-            call.run();
-        } catch (CoordinationException e) {
-            LOG.log(Level.DEBUG, "the session {0} will retry a release: {1}", id(), e.getMessage());
-            otherwise.run();
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Uninterruptible.cleanUp(() -> {
+            try {
+                call.run();
+            } catch (CoordinationException e) {
+                LOG.log(Level.DEBUG, "the session {0} will retry a release: {1}", id(), e.getMessage());
+                otherwise.run();
+            }
+        });
     }
 }
