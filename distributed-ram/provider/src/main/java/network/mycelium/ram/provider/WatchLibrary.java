@@ -11,17 +11,22 @@ import network.mycelium.ram.provider.memory.DirtyPages;
 final class WatchLibrary {
     private WatchLibrary() {}
 
+    /// The file name for this machine's architecture. A build may hold the libraries of other architectures too.
+    static String name() {
+        String arch = System.getProperty("os.arch");
+        return "watch-pages-%s.so".formatted(arch.equals("amd64") ? "x86_64" : arch);
+    }
+
     /// @return empty if the component was built without one for this kind of machine
     static Optional<Path> unpack(Path folder) throws IOException {
-        String machine = System.getProperty("os.arch").equals("amd64") ? "x86_64" : System.getProperty("os.arch");
-        String name = "watch-pages-%s.so".formatted(machine);
+        String name = name();
         try (InputStream in = DirtyPages.class.getResourceAsStream(name)) {
             if (in == null) {
                 System.getLogger(WatchLibrary.class.getName())
                         .log(
                                 System.Logger.Level.INFO,
-                                "this build of ram has no library for {0}, so dirty pages are found by comparison",
-                                machine);
+                                "this build of ram has no library {0}, so dirty pages are found by comparison",
+                                name);
                 return Optional.empty();
             }
             Path file = folder.resolve(name);

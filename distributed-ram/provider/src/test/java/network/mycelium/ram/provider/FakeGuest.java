@@ -48,15 +48,21 @@ public final class FakeGuest implements AutoCloseable {
         run("sh", NATIVE.resolve("build.sh").toString(), folder.toString());
         var builder =
                 new ProcessBuilder(program.toString(), file.toString(), Long.toString(bytes), "" + pages, "" + micros);
+        String library = folder.resolve(WatchLibrary.name()).toString();
         if (watched) {
-            try (var made = Files.newDirectoryStream(folder, "*.so")) {
-                builder.environment().put("LD_PRELOAD", made.iterator().next().toString());
-            }
+            builder.environment().put("LD_PRELOAD", library);
             builder.environment().put("MYCELIUM_MEMORY", file.toString());
         }
         this.process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
         if (process.getInputStream().read() < 0) {
             throw new IOException("the guest ended");
+        }
+        // The loader only warns about a library that it cannot preload, and tests would then compare pages unnoticed.
+        if (watched
+                && !Files.readString(Path.of("/proc/%d/maps".formatted(process.pid())))
+                        .contains(WatchLibrary.name())) {
+            process.destroyForcibly();
+            throw new IOException("the guest did not load " + library);
         }
         this.memory = new GuestMemory(file, bytes, process.pid());
         this.seen = map(file, arena);
