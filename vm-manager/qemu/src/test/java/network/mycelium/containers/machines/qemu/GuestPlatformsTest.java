@@ -55,6 +55,8 @@ class GuestPlatformsTest {
     @ParameterizedTest
     @CsvSource({
         "riscv-virt-7.2, tcg, false",
+        "riscv-virt-10.0, tcg, false",
+        "riscv-virt-10.0.11, tcg, true",
         "riscv-virt-10.1, tcg, false",
         "riscv-virt-10.2, tcg, true",
         "riscv-virt-7.2, kvm, true",
@@ -88,7 +90,7 @@ class GuestPlatformsTest {
                         () -> machine.snapshot(folder.resolve("kept")),
                         () -> machines.standby("web", machine.description()))) {
                     String why = assertThrows(IOException.class, save).getMessage();
-                    assertTrue(why.endsWith("boot it with QEMU 10.2 or later"), why);
+                    assertTrue(why.endsWith("or with 10.2 or later"), why);
                 }
                 Lab.awaitSaid(machine, "guest: round 3");
             } finally {

@@ -19,8 +19,10 @@ public record Qemu(String program, String machine, String accelerator) {
     public static final String PROGRAM = GuestPlatform.HERE.program();
 
     public static final String TRANSLATION = "tcg";
-    /// The first version that saves the timers of an emulated riscv64 CPU.
-    public static final String RISCV_TIMERS = "10.2";
+    /// QEMU 10.2 saves the timers of an emulated riscv64 CPU. So does 10.0 from 10.0.11 on, as Debian 13 has it.
+    private static final String RISCV_TIMERS = "riscv-virt-10.2";
+
+    private static final String RISCV_TIMERS_BACKPORT = "riscv-virt-10.0.11";
     /// Translated code, beside the guest's memory; the usual size would be a quarter of the host's.
     private static final int TRANSLATED_MEBIBYTES = 64;
 
@@ -100,15 +102,16 @@ public record Qemu(String program, String machine, String accelerator) {
 
     /// Whether it is of this kind, and not of a later version than this QEMU.
     public boolean makes(String other) {
+        if (other.equals(RISCV_TIMERS_BACKPORT)) {
+            return machine.equals(other) || makes(RISCV_TIMERS);
+        }
         return other.matches(platform().machinePrefix() + "[0-9]{1,3}\\.[0-9]{1,3}")
                 && number(other) <= number(machine);
     }
 
     /// Whether a VM's saved state includes its timers. Without them, a guest that resumes never wakes up.
     public boolean savesTimers() {
-        return platform() != GuestPlatform.RISCV64
-                || !accelerator.equals(TRANSLATION)
-                || makes(platform().machinePrefix() + RISCV_TIMERS);
+        return platform() != GuestPlatform.RISCV64 || !accelerator.equals(TRANSLATION) || makes(RISCV_TIMERS_BACKPORT);
     }
 
     private static int number(String machine) {
@@ -141,7 +144,7 @@ public record Qemu(String program, String machine, String accelerator) {
     ///
     /// @param said to `--version`
     static Qemu of(String program, String said, String accelerator) throws IOException {
-        var words = new ArrayList<>(List.of(said.split("[ .(]+")));
+        var words = new ArrayList<>(List.of(said.split("[\\s.(]+")));
         int at = words.indexOf("version");
         if (at < 0 || words.size() < at + 3 || !(words.get(at + 1) + words.get(at + 2)).matches("[0-9]{2,6}")) {
             throw new IOException(program + " did not report its version; it printed: " + said);
@@ -151,6 +154,13 @@ public record Qemu(String program, String machine, String accelerator) {
         if (major < 7 || major == 7 && minor < 2) {
             throw new IOException("QEMU " + major + "." + minor + " is too old; VMs require 7.2 or later");
         }
-        return new Qemu(program, GuestPlatform.ofProgram(program).machinePrefix() + major + "." + minor, accelerator);
+        String machine = GuestPlatform.ofProgram(program).machinePrefix() + major + "." + minor;
+        int patch = words.size() > at + 3 && words.get(at + 3).matches("[0-9]{1,3}")
+                ? Integer.parseInt(words.get(at + 3))
+                : 0;
+        return new Qemu(
+                program,
+                machine.equals("riscv-virt-10.0") && patch >= 11 ? RISCV_TIMERS_BACKPORT : machine,
+                accelerator);
     }
 }

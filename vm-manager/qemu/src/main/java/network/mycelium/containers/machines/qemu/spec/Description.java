@@ -126,8 +126,8 @@ public record Description(MachineSpec spec, String machine, String accelerator, 
         if (!new Qemu(platform.program(), machine, accelerator).savesTimers()) {
             throw new IOException(
                     ("%s supports no snapshot, migration or standby, because QEMU does not save the timers"
-                                    + " of an emulated riscv64 CPU; boot it with QEMU %s or later")
-                            .formatted(spec.name(), Qemu.RISCV_TIMERS));
+                                    + " of an emulated riscv64 CPU; boot it with QEMU 10.0.11 or a later 10.0, or with 10.2 or later")
+                            .formatted(spec.name()));
         }
     }
 

@@ -12,6 +12,8 @@ import network.mycelium.containers.machines.qemu.Lab;
 import network.mycelium.containers.runtime.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Whether machines run here is tried, and kept.
 class QemuTest {
@@ -51,5 +53,26 @@ class QemuTest {
                 .getMessage();
         assertEquals("QEMU 5.2 is too old; VMs require 7.2 or later", why);
         assertThrows(IOException.class, () -> Qemu.of("qemu", "no version", "tcg"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "7.2.19, false",
+        "10.0.10, false",
+        "10.0.11, true",
+        "10.0.13, true",
+        "10.1.3, false",
+        "10.2.0, true",
+        "11.1.2, true"
+    })
+    void a_riscv64_vm_of_debian_13_moves_to_each_qemu_that_saves_timers(String version, boolean saves)
+            throws IOException {
+        String program = GuestPlatform.RISCV64.program();
+        Qemu debian = Qemu.of(program, "QEMU emulator version 10.0.13 (Debian 1:10.0.13+ds-0+deb13u1)", "tcg");
+        Qemu other = Qemu.of(program, "QEMU emulator version %s\nCopyright (c) 2003-2025".formatted(version), "tcg");
+
+        assertEquals(saves, other.savesTimers());
+        assertEquals(saves, other.makes(debian.machine()));
+        assertTrue(debian.makes("riscv-virt-10.0"));
     }
 }
