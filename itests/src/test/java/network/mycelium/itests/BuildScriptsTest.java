@@ -71,7 +71,9 @@ class BuildScriptsTest {
 
         Result local = summary(Map.of());
         assertThat(local.exit()).isZero();
-        assertThat(local.output()).contains("a.ATest.vm: QEMU is missing").endsWith("0 failed, 2 skipped\n");
+        assertThat(local.output())
+                .contains("a.ATest.long: it takes -Psoak\n", "a.ATest.vm: QEMU is missing (fails in CI)\n")
+                .endsWith("0 failed, 2 skipped\n");
         Result ci = summary(Map.of("CI", "true"));
         assertThat(ci.exit()).isOne();
         assertThat(ci.output()).contains("not expected: QEMU is missing").endsWith("1 failed, 1 skipped\n");
