@@ -242,7 +242,7 @@ public final class CoreFramework {
 
     private void awaitEnd(Framework framework) {
         Runtime runtime = Runtime.getRuntime();
-        var heap = new SpareHeap(runtime.totalMemory());
+        var heap = new SpareHeap(runtime.totalMemory(), runtime.maxMemory());
         try {
             while (framework.waitForStop(SpareHeap.PERIOD.toMillis()).getType() == FrameworkEvent.WAIT_TIMEDOUT) {
                 giveBack(heap, runtime);

@@ -14,20 +14,25 @@ final class SpareHeap {
     private static final long IDLE = 6L << 20;
     /// A node that works may take so much beside twice of what the last collection left.
     private static final long GROWTH = 64L << 20;
+    /// A heap with this limit or less, as on a host with 512 MB, may take only an eighth of its limit more.
+    private static final long SMALL = 128L << 20;
     /// A collection that gave nothing back is tried again after so many periods, and after twice as many each time.
     private static final int FIRST_WAIT = 30;
 
     private static final int LAST_WAIT = 360;
 
     private final long least;
+    private final long limit;
     private long left;
     private long lastUsed;
     private int waits;
     private int wait = FIRST_WAIT;
 
     /// @param least bytes that the heap has at the start, and keeps
-    SpareHeap(long least) {
+    /// @param limit bytes that it can grow to
+    SpareHeap(long least, long limit) {
         this.least = least;
+        this.limit = limit;
         this.left = least;
     }
 
@@ -38,7 +43,7 @@ final class SpareHeap {
     boolean isDue(long taken, long used) {
         boolean idle = Math.abs(used - lastUsed) < IDLE;
         lastUsed = used;
-        if (taken > 2 * left + GROWTH) {
+        if (taken - left > (limit <= SMALL ? limit / 8 : left + GROWTH)) {
             return true;
         }
         if (waits > 0) {

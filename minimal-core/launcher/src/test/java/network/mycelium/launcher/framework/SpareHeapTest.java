@@ -10,7 +10,7 @@ class SpareHeapTest {
 
     private static final int PERIODS_A_DAY = (int) Duration.ofDays(1).dividedBy(SpareHeap.PERIOD);
 
-    private final SpareHeap heap = new SpareHeap(12 * MIB);
+    private final SpareHeap heap = new SpareHeap(12 * MIB, 1024 * MIB);
 
     @Test
     void a_heap_that_never_grew_is_left_alone() {
@@ -35,6 +35,24 @@ class SpareHeapTest {
         heap.collected(89 * MIB, 70 * MIB, 50 * MIB);
         assertThat(heap.isDue(204 * MIB, 150 * MIB)).as("it needs more now").isFalse();
         assertThat(heap.isDue(205 * MIB, 200 * MIB)).isTrue();
+    }
+
+    /// A light load promotes 1 MB in a period, and each collection leaves 30 MB.
+    @Test
+    void a_small_heap_does_not_creep_to_its_limit_under_a_light_load() {
+        var small = new SpareHeap(12 * MIB, 104 * MIB);
+        long taken = 30 * MIB;
+        int collections = 0;
+        for (int period = 0; period < PERIODS_A_DAY; period++) {
+            taken += MIB;
+            assertThat(taken).isLessThanOrEqualTo(44 * MIB);
+            if (small.isDue(taken, taken)) {
+                collections++;
+                small.collected(taken, 30 * MIB, 22 * MIB);
+                taken = 30 * MIB;
+            }
+        }
+        assertThat(collections).isLessThan(PERIODS_A_DAY / 10);
     }
 
     @Test
