@@ -176,6 +176,28 @@ class ReplicatedVolumesPageIT {
     }
 
     @Test
+    void an_export_right_after_scaling_to_zero_has_the_last_writes_on_another_node_too() throws Exception {
+        deploy("last", "copies=2");
+        NodeProcess other = network.nodes.get(3 - awaitHolder("last", 0));
+        awaitCopies("last", "current", "in-sync");
+        String file = temp.resolve("last.tar").toString();
+        in("last", "echo unsynced >/data/file");
+
+        var before = rows(other, "network", "directives").stream()
+                .map(row -> row.get("number"))
+                .toList();
+        founder.send("container", "scale", "last", "0").ok();
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(rows(other, "network", "directives"))
+                        .extracting(row -> row.get("number"))
+                        .isNotEqualTo(before));
+        other.send("volume", "export", "last_data", file).ok();
+
+        assertThat(network.host(0).run("tar", "-xOf", file, "./file")).isEqualTo("unsynced\n");
+        network.undeploy("last");
+    }
+
+    @Test
     void a_drain_of_a_stateful_replica_builds_a_copy_on_the_target_first() throws Exception {
         deploy("solo", "copies=1", "--stateful");
         int holder = awaitHolder("solo", 0);

@@ -19,6 +19,7 @@ import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.provider.volume.VolumeArchives;
 import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.containers.provider.volume.VolumeUse;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.Member;
@@ -36,6 +37,7 @@ record ReplicatedCommands(
         ReplicatedCopies copies,
         Volumes volumes,
         VolumeArchives archives,
+        VolumeUse volumeUse,
         InstanceStates states,
         NetworkIdentity identity,
         PeerId self) {
@@ -180,7 +182,7 @@ record ReplicatedCommands(
         T of(String stored, boolean encrypted) throws IOException;
     }
 
-    private <T> T withSnapshot(VolumeName name, SnapshotUse<T> use) throws IOException {
+    private <T> T withSnapshot(VolumeName name, SnapshotUse<T> use) throws IOException, InterruptedException {
         String text = name.toString();
         if (!copies.has(text)) {
             throw new IllegalArgumentException(
@@ -198,6 +200,9 @@ record ReplicatedCommands(
         String stored = name + SNAPSHOT;
         try {
             store.discard(stored);
+            if (!copies.isWanted(name)) {
+                volumeUse.awaitStop(text, () -> copies.isOpen(text));
+            }
             copies.snapshot(text, stored);
             return use.of(
                     stored, store.describe().stream().anyMatch(one -> one.name().equals(stored) && one.encrypted()));
@@ -210,7 +215,7 @@ record ReplicatedCommands(
         }
     }
 
-    void export(VolumeName name, Path file) throws IOException {
+    void export(VolumeName name, Path file) throws IOException, InterruptedException {
         withSnapshot(name, (stored, encrypted) -> {
             archives.export(name, stored, encrypted, file);
             return file;
@@ -231,7 +236,7 @@ record ReplicatedCommands(
         }
     }
 
-    String snapshot(VolumeName name) throws IOException {
+    String snapshot(VolumeName name) throws IOException, InterruptedException {
         refuseVmDisk(name);
         ContentStore contents = contents();
         return withSnapshot(name, (stored, encrypted) -> archives.save(name, stored, encrypted, contents))

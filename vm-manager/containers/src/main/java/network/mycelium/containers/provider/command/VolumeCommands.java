@@ -87,7 +87,7 @@ public final class VolumeCommands implements CommandGroup {
         this.store = volumes.store();
         this.use = new VolumeUse(store, pinned);
         this.archives = new VolumeArchives(store, sealed);
-        this.replicated = new ReplicatedCommands(copies, volumes, archives, states, identity, host.id());
+        this.replicated = new ReplicatedCommands(copies, volumes, archives, use, states, identity, host.id());
         this.states = states;
         this.director = director;
         this.statements = statements;

@@ -142,6 +142,10 @@ final class CopyStore {
         }
     }
 
+    synchronized boolean isOpen(String name) {
+        return open.containsKey(name);
+    }
+
     synchronized Lease open(String name) throws IOException {
         Opened opened = open.get(name);
         if (opened == null) {

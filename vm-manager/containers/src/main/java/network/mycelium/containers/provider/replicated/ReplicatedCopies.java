@@ -298,6 +298,11 @@ public final class ReplicatedCopies implements StateHolder {
         return store.has(name);
     }
 
+    /// Whether a writer on any node, or a snapshot, has this node's copy open.
+    public boolean isOpen(String name) {
+        return store.isOpen(name);
+    }
+
     /// Makes a local volume of this node's copy as it is now.
     public void snapshot(String name, String localName) throws IOException {
         ActiveVolume volume = active.get(name);
