@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.DirectedComponents;
 
@@ -17,6 +18,8 @@ public final class FakeDirected implements DirectedComponents {
     /// What does not stop.
     public final Set<String> stuck = ConcurrentHashMap.newKeySet();
     final Map<String, List<String>> problems = new ConcurrentHashMap<>();
+    /// The director reads the problems once in each pass.
+    final AtomicInteger problemReads = new AtomicInteger();
     /// The only setting that there is.
     volatile String known = "weather.pid/quota";
     volatile boolean unavailable;
@@ -37,6 +40,7 @@ public final class FakeDirected implements DirectedComponents {
 
     @Override
     public Map<String, List<String>> problems() {
+        problemReads.incrementAndGet();
         return new TreeMap<>(problems);
     }
 
