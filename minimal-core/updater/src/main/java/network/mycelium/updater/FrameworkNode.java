@@ -9,16 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.Director;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.support.process.RestartRequest;
+import network.mycelium.support.thread.BoundedFanOut;
 import network.mycelium.updater.archive.ArchiveBundles;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -30,7 +27,7 @@ import org.osgi.framework.ServiceReference;
 /// the components, the health checks, and whether the node reaches another member.
 ///
 /// It looks services up when it needs them: the manager refers to the updater, and starts it before it is a service.
-record FrameworkNode(BundleContext context) implements UpdatedNode {
+final class FrameworkNode implements UpdatedNode {
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
     /// These report the update itself, or other members.
     private static final Set<String> IGNORED_CHECKS = Set.of("components", "distribution", "network", "updater");
@@ -39,6 +36,18 @@ record FrameworkNode(BundleContext context) implements UpdatedNode {
     private static final String REQUIRED = "the ";
 
     private static final String MEMBERS = REQUIRED + "connection to other members";
+
+    private final BundleContext context;
+    private final BoundedFanOut<HealthCheck, HealthCheck.Finding> findings;
+
+    FrameworkNode(BundleContext context) {
+        this(context, CHECK_TIMEOUT);
+    }
+
+    FrameworkNode(BundleContext context, Duration checkTimeout) {
+        this.context = context;
+        this.findings = new BoundedFanOut<>("trial health", checkTimeout, HealthCheck::look);
+    }
 
     @Override
     public boolean isUp() {
@@ -110,7 +119,7 @@ record FrameworkNode(BundleContext context) implements UpdatedNode {
                 boolean ofCore = !loadedBundles.contains(bundle.getSymbolicName() + " " + bundle.getVersion());
                 problems.merge(
                         (ofCore ? REQUIRED : "") + "health check " + name.get(),
-                        ask(check, FrameworkNode::problem).orElse(""),
+                        ask(check, this::problem).orElse(""),
                         (first, second) -> first.isEmpty() ? second : first);
             }
         }
@@ -131,20 +140,15 @@ record FrameworkNode(BundleContext context) implements UpdatedNode {
         }
     }
 
-    private static String problem(HealthCheck check) {
-        var look = new FutureTask<>(check::look);
-        // A check in an endless computation would starve the other virtual threads.
-        Thread.ofPlatform().daemon().name("trial health").start(look);
+    private String problem(HealthCheck check) {
         try {
-            return look.get(CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).problems().stream()
-                    .map(problem -> "reports: " + problem.problem())
-                    .findFirst()
-                    .orElse("");
-        } catch (ExecutionException e) {
-            return "failed: " + e.getCause();
-        } catch (TimeoutException e) {
-            look.cancel(true);
-            return "does not respond";
+            BoundedFanOut.Answer<HealthCheck.Finding> answer =
+                    findings.ask(List.of(check)).getFirst();
+            return answer.value()
+                    .map(finding -> finding.problems().isEmpty()
+                            ? ""
+                            : "reports: " + finding.problems().getFirst().problem())
+                    .orElse("failed: " + answer.problem());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "was not awaited";

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.health.HealthCheck.Finding;
 import network.mycelium.node.health.HealthCheck.Problem;
-import network.mycelium.node.provider.ask.BoundedFanOut;
+import network.mycelium.node.provider.ask.ServiceFanOut;
 import network.mycelium.node.provider.ask.Texts;
 import network.mycelium.node.provider.settings.Settings;
 import org.osgi.framework.BundleContext;
@@ -32,7 +32,7 @@ public final class HealthCheckRunner {
 
     private final BundleContext context;
     private final Settings settings;
-    private final BoundedFanOut<HealthCheck, Result> fanOut;
+    private final ServiceFanOut<HealthCheck, Result> fanOut;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile Collection<HealthCheck> brought = List.of();
@@ -48,7 +48,7 @@ public final class HealthCheckRunner {
     HealthCheckRunner(BundleContext context, Settings settings, Duration limit) {
         this.context = context;
         this.settings = settings;
-        this.fanOut = new BoundedFanOut<>(
+        this.fanOut = new ServiceFanOut<>(
                 context, HealthCheck.class, limit, check -> new Result(Texts.cut(check.name()), bounded(check.look())));
     }
 

@@ -14,7 +14,7 @@ import network.mycelium.node.metrics.Metric.Sample;
 import network.mycelium.node.metrics.Metric.Type;
 import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.node.metrics.NodeMetrics;
-import network.mycelium.node.provider.ask.BoundedFanOut;
+import network.mycelium.node.provider.ask.ServiceFanOut;
 import network.mycelium.node.provider.ask.Texts;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -30,7 +30,7 @@ public final class MetricBoard implements NodeMetrics {
     /// In characters, of one source.
     private static final int MAX_SIZE = 4 << 20;
 
-    private final BoundedFanOut<MetricSource, List<Metric>> fanOut;
+    private final ServiceFanOut<MetricSource, List<Metric>> fanOut;
     private final ProcessMetrics process = new ProcessMetrics();
 
     // In ascending order: the one of the lowest service id is the last.
@@ -39,7 +39,7 @@ public final class MetricBoard implements NodeMetrics {
 
     @Activate
     public MetricBoard(BundleContext context) {
-        this.fanOut = new BoundedFanOut<>(context, MetricSource.class, LIMIT, MetricBoard::read);
+        this.fanOut = new ServiceFanOut<>(context, MetricSource.class, LIMIT, MetricBoard::read);
     }
 
     private static List<Metric> read(MetricSource source) throws IOException {

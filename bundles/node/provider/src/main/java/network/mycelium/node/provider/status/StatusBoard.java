@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.mycelium.node.provider.ask.BoundedFanOut;
+import network.mycelium.node.provider.ask.ServiceFanOut;
 import network.mycelium.node.provider.ask.Texts;
 import network.mycelium.node.status.NodeStatus;
 import network.mycelium.node.status.StatusLine;
@@ -26,8 +26,8 @@ public final class StatusBoard implements NodeStatus {
     /// What a line said, with its name.
     private record Said<T>(String name, T value) {}
 
-    private final BoundedFanOut<StatusLine, Said<Object>> shown;
-    private final BoundedFanOut<StatusLine, Said<String>> told;
+    private final ServiceFanOut<StatusLine, Said<Object>> shown;
+    private final ServiceFanOut<StatusLine, Said<String>> told;
 
     // In ascending order: the one of the lowest service id is the last.
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -39,9 +39,9 @@ public final class StatusBoard implements NodeStatus {
 
     @Activate
     public StatusBoard(BundleContext context) {
-        this.shown = new BoundedFanOut<>(
+        this.shown = new ServiceFanOut<>(
                 context, StatusLine.class, LIMIT, line -> new Said<>(name(line), Texts.bounded(line.value())));
-        this.told = new BoundedFanOut<>(
+        this.told = new ServiceFanOut<>(
                 context,
                 StatusLine.class,
                 LIMIT,

@@ -1,33 +1,23 @@
-package network.mycelium.node.provider.ask;
+package network.mycelium.support.thread;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
-import network.mycelium.node.provider.ask.BoundedFanOut.Answer;
+import network.mycelium.support.thread.BoundedFanOut.Answer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BoundedFanOutTest {
-    @SuppressWarnings("unchecked")
-    private static BoundedFanOut<Callable<String>, String> within(
-            Duration limit, Callable<String> registered, LongSupplier nanos) {
-        Class<?> type = Callable.class;
-        return new BoundedFanOut<>(
-                Registry.with(registered), (Class<Callable<String>>) type, limit, Callable::call, nanos);
-    }
-
-    private static BoundedFanOut<Callable<String>, String> within(Duration limit, Callable<String> registered) {
-        return within(limit, registered, System::nanoTime);
+    private static BoundedFanOut<Callable<String>, String> within(Duration limit, LongSupplier nanos) {
+        return new BoundedFanOut<>("test", limit, Callable::call, nanos);
     }
 
     @Test
@@ -42,13 +32,11 @@ class BoundedFanOutTest {
                 },
                 () -> "four");
         List<Answer<String>> answers =
-                within(Duration.ofSeconds(50), sources.get(1)).ask(sources);
+                within(Duration.ofSeconds(50), System::nanoTime).ask(sources);
 
         assertThat(answers)
                 .extracting(answer -> answer.value().orElse(answer.problem()))
                 .containsExactly("one", "no disk", "java.lang.OutOfMemoryError: Java heap space", "four");
-        assertThat(answers.get(1).bundle()).isEqualTo("test.bad");
-        assertThat(answers.get(2).bundle()).contains("BoundedFanOutTest");
     }
 
     @Test
@@ -66,7 +54,7 @@ class BoundedFanOutTest {
                 }
             }
         };
-        var fanOut = within(Duration.ofMillis(50), hangs);
+        var fanOut = within(Duration.ofMillis(50), System::nanoTime);
         assertThat(fanOut.ask(List.of(hangs)).getFirst().problem()).contains("no answer within");
         assertThat(fanOut.ask(List.of(hangs)).getFirst().problem()).contains("has not ended");
         await().until(() -> asked.get() == 1);
@@ -95,29 +83,10 @@ class BoundedFanOutTest {
             goesOn.await();
             return "here";
         };
-        assertThat(within(Duration.ofSeconds(1), source, clock)
+        assertThat(within(Duration.ofSeconds(1), clock)
                         .ask(List.of(source))
                         .getFirst()
                         .value())
                 .contains("here");
-    }
-
-    @Test
-    void values_have_a_bound_however_they_are_made() throws Exception {
-        assertThat(Texts.bounded(List.of("short", 1))).isEqualTo(List.of("short", 1));
-        assertThatThrownBy(() -> Texts.bounded("x".repeat(100_000))).hasMessageContaining("more than 32 KiB");
-        List<String> endless = new AbstractList<>() {
-            @Override
-            public String get(int index) {
-                return "again";
-            }
-
-            @Override
-            public int size() {
-                return Integer.MAX_VALUE;
-            }
-        };
-        assertThatThrownBy(() -> Texts.bounded(endless)).hasMessageContaining("more than 32 KiB");
-        assertThat(Texts.cut("x".repeat(2000))).hasSize(1000).endsWith("…");
     }
 }

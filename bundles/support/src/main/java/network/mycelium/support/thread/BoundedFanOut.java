@@ -1,4 +1,4 @@
-package network.mycelium.node.provider.ask;
+package network.mycelium.support.thread;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,11 +17,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import org.osgi.framework.BundleContext;
-import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.ServiceReference;
 
-/// Asks services of other bundles one question, all at once and for a bounded time. One that fails or hangs keeps no
+/// Asks several sources one question, all at once and for a bounded time. One that fails or hangs keeps no
 /// other up; one that does not heed its interruption is not asked again before it has ended. Thread-safe.
 public final class BoundedFanOut<S, T> {
     /// What is asked.
@@ -32,30 +29,26 @@ public final class BoundedFanOut<S, T> {
     /// What came of it.
     ///
     /// @param problem why there is no value; empty if there is one
-    /// @param bundle symbolic name of who brought the source, if there is no value
-    public record Answer<T>(Optional<T> value, String problem, String bundle) {}
+    public record Answer<T>(Optional<T> value, String problem) {}
 
     private static final long STEP = Duration.ofMillis(100).toNanos();
 
     /// How long one thread may ask the sources in turn, before each that is left gets its own. Most respond at once.
     private static final Duration IN_TURN = Duration.ofMillis(20);
 
-    private final BundleContext context;
-    private final Class<S> type;
+    private final String threadName;
     private final Duration limit;
     private final Question<S, T> question;
     private final LongSupplier nanos;
     private final Map<S, FutureTask<T>> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    /// @param type of the services
-    public BoundedFanOut(BundleContext context, Class<S> type, Duration limit, Question<S, T> question) {
-        this(context, type, limit, question, System::nanoTime);
+    public BoundedFanOut(String threadName, Duration limit, Question<S, T> question) {
+        this(threadName, limit, question, System::nanoTime);
     }
 
     /// @param nanos a clock, as [System#nanoTime]
-    BoundedFanOut(BundleContext context, Class<S> type, Duration limit, Question<S, T> question, LongSupplier nanos) {
-        this.context = context;
-        this.type = type;
+    BoundedFanOut(String threadName, Duration limit, Question<S, T> question, LongSupplier nanos) {
+        this.threadName = threadName;
         this.limit = limit;
         this.question = question;
         this.nanos = nanos;
@@ -71,9 +64,8 @@ public final class BoundedFanOut<S, T> {
         start(begun);
         var patience = new Patience();
         List<Answer<T>> answers = new ArrayList<>();
-        int i = 0;
-        for (S source : sources) {
-            answers.add(answer(source, tasks.get(i++), patience));
+        for (FutureTask<T> task : tasks) {
+            answers.add(answer(task, patience));
         }
         return answers;
     }
@@ -91,7 +83,7 @@ public final class BoundedFanOut<S, T> {
     private void start(List<Runnable> tasks) throws InterruptedException {
         Queue<Runnable> left = new ConcurrentLinkedQueue<>(tasks);
         var done = new CountDownLatch(1);
-        Thread.Builder threads = Thread.ofPlatform().daemon().name(type.getSimpleName());
+        Thread.Builder threads = Thread.ofPlatform().daemon().name(threadName);
         try {
             threads.start(() -> {
                 for (Runnable task; (task = left.poll()) != null; ) {
@@ -130,42 +122,22 @@ public final class BoundedFanOut<S, T> {
         }
     }
 
-    private Answer<T> answer(S source, FutureTask<T> task, Patience patience) throws InterruptedException {
+    private Answer<T> answer(FutureTask<T> task, Patience patience) throws InterruptedException {
         try {
-            return new Answer<>(Optional.of(patience.await(task)), "", "");
+            return new Answer<>(Optional.of(patience.await(task)), "");
         } catch (TimeoutException e) {
             task.cancel(true);
-            return failed(source, "there was no answer within %.0f seconds".formatted(limit.toMillis() / 1e3));
+            return failed("there was no answer within %.0f seconds".formatted(limit.toMillis() / 1e3));
         } catch (CancellationException e) {
-            return failed(source, "it was asked before and has not ended");
+            return failed("it was asked before and has not ended");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             boolean told = cause.getMessage() != null && cause instanceof Exception;
-            return failed(source, Texts.reason(told ? cause.getMessage() : cause.toString()));
+            return failed(told ? cause.getMessage() : cause.toString());
         }
     }
 
-    /// By the registry: the class of a service may be another bundle's.
-    private String owner(S source) {
-        for (ServiceReference<S> reference : references()) {
-            S service = context.getService(reference);
-            context.ungetService(reference);
-            if (service == source) {
-                return reference.getBundle().getSymbolicName();
-            }
-        }
-        return source.getClass().getName();
-    }
-
-    private Collection<ServiceReference<S>> references() {
-        try {
-            return context.getServiceReferences(type, null);
-        } catch (InvalidSyntaxException e) {
-            throw new IllegalStateException("There is no filter", e);
-        }
-    }
-
-    private Answer<T> failed(S source, String why) {
-        return new Answer<>(Optional.empty(), why, owner(source));
+    private Answer<T> failed(String why) {
+        return new Answer<>(Optional.empty(), why);
     }
 }
