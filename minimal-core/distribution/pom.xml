@@ -252,6 +252,7 @@
               <executable>${java.executable}</executable>
               <arguments>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>network.mycelium.distribution.Assembler</argument>

@@ -63,12 +63,10 @@ public final class Assembler {
         name(dist, args[4]);
         Files.writeString(dist.resolve(HomeFormat.FILE), HomeFormat.CURRENT + "\n");
         Files.write(dist.resolve("core/00-core/build"), output(args[5]));
+        var cache = new JarCache(dist.resolveSibling("rewritten"), dist.resolveSibling("classes"));
         // Packing these would slow the boot.
         try (Stream<Path> jars = Files.walk(dist)) {
-            for (Path jar :
-                    jars.filter(file -> file.toString().endsWith(".jar")).toList()) {
-                JarTrimmer.trim(jar);
-            }
+            cache.rewrite(jars.filter(file -> file.toString().endsWith(".jar")).toList(), "trim", JarTrimmer::trim);
         }
         Files.copy(Path.of(args[2]), dist.resolve("mycelium"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.copy(Path.of(args[3]), dist.resolve("lib/jvm.options"));
@@ -82,11 +80,8 @@ public final class Assembler {
         try (Stream<Path> jars = Files.list(stage.resolve("bundles"))) {
             bundles = jars.sorted().toList();
         }
-        for (Path bundle : bundles) {
-            if (PACKED.contains(bundle.getFileName().toString().replaceFirst("-[0-9].*", ""))) {
-                ClassPacker.pack(bundle);
-            }
-        }
+        cache.rewrite(bundles.stream().filter(Assembler::isPacked).toList(), "pack", ClassPacker::pack);
+        cache.prune();
         Path repository = dist.resolve("repository");
         // The manifest of the core says which index is the right one; a clock has no say in it.
         publisher.publish(repository, key, bundles, Instant.MAX);
@@ -95,6 +90,10 @@ public final class Assembler {
         var signer = ReleaseKey.read(key);
         CoreManifest.write(dist, signer::sign, signer.publicKey());
         CoreArchive.write(dist, args[4], key, dist.resolveSibling("network.mycelium.core-" + args[4] + ".jar"));
+    }
+
+    private static boolean isPacked(Path bundle) {
+        return PACKED.contains(bundle.getFileName().toString().replaceFirst("-[0-9].*", ""));
     }
 
     private static byte[] output(String script) throws IOException {
