@@ -11,13 +11,15 @@ import network.mycelium.identity.core.swim.message.Message.Pace;
 final class Neighbour {
     final long place;
     boolean linked;
-    /// Whether there ever was a link.
+    /// Whether a message of it has ever arrived.
     boolean met;
+    /// When its last message arrived. A new link proves nothing, because a stream opens without a response.
+    long spoke;
     /// Whether this node watches it, and it this node.
     boolean watched;
     /// Whether its machine refused a connection after the last one broke.
     boolean refused;
-    /// When it was last heard; before that, since when it should be.
+    /// From when its timeout runs: its last message, a new link, or the time by which it should have one.
     long heard;
     /// When others who watch it say that they last heard it.
     final Map<Long, Long> vouches = new HashMap<>();
@@ -61,6 +63,8 @@ final class Neighbour {
 
     void hear(long now) {
         heard = now;
+        spoke = now;
+        met = true;
         if (!vouches.isEmpty()) {
             vouches.clear();
         }
@@ -82,6 +86,7 @@ final class Neighbour {
 
     void excuse(long millis) {
         heard += millis;
+        spoke += millis;
         vouches.replaceAll((by, at) -> at + millis);
     }
 }

@@ -108,7 +108,6 @@ final class Neighbours {
     Neighbour link(long place, long now) {
         Neighbour one = all.computeIfAbsent(place, p -> new Neighbour(p, now));
         one.linked = true;
-        one.met = true;
         one.refused = false;
         one.heard = now;
         one.nextBeat = now;
@@ -224,7 +223,7 @@ final class Neighbours {
                 due = Math.min(due, one.refused || late <= now ? again : late);
             }
             if (one.met) {
-                deaf = Math.max(deaf, one.heard + 2 * one.timeout(timing));
+                deaf = Math.max(deaf, one.spoke + 2 * one.timeout(timing));
             }
         }
         return deaf > now ? Math.min(due, deaf) : due;
@@ -232,13 +231,13 @@ final class Neighbours {
 
     boolean hears(long place, long now) {
         Neighbour one = all.get(place);
-        return one != null && one.linked && now - one.heard < one.timeout(timing);
+        return one != null && one.linked && one.met && now - one.spoke < one.timeout(timing);
     }
 
     /// Also by a link that has just broken: the next one is on its way.
     boolean hearsAnybody(long now) {
         for (Neighbour one : all.values()) {
-            if (one.met && now - one.heard < 2 * one.timeout(timing)) {
+            if (one.met && now - one.spoke < 2 * one.timeout(timing)) {
                 return true;
             }
         }

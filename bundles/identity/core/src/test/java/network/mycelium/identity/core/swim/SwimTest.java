@@ -78,6 +78,46 @@ class SwimTest {
         }
     }
 
+    /// A stream opens on an existing connection without any response from the peer.
+    @Test
+    void a_frozen_member_does_not_count_as_alive_because_its_link_is_opened_again() {
+        SwimNetwork network = friends(20);
+        Node frozen = network.nodes.get(2);
+        frozen.pause(20_000);
+        pass(7);
+        List<Node> neighbours = List.copyOf(frozen.linked);
+
+        neighbours.forEach(node -> node.apply((swim, now) -> swim.unlinked(frozen.place, now)));
+        pass(1);
+        neighbours.forEach(node -> node.apply((swim, now) -> swim.linked(frozen.place, now)));
+
+        for (int second = 0; second < 5; second++) {
+            assertThat(neighbours).noneMatch(node -> node.sees(frozen) == MemberState.ALIVE);
+            pass(1);
+        }
+        pass(15);
+        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+    }
+
+    @Test
+    void a_node_that_hears_nobody_stays_alone_although_its_links_are_opened_again() {
+        SwimNetwork network = friends(20);
+        Node alone = network.nodes.getFirst();
+        network.nodes.stream().skip(1).forEach(node -> node.pause(60_000));
+        pass(8);
+
+        for (Node other : alone.linked) {
+            alone.apply((swim, now) -> swim.unlinked(other.place, now));
+        }
+        pass(1);
+        for (Node other : alone.linked) {
+            alone.apply((swim, now) -> swim.linked(other.place, now));
+        }
+        pass(1);
+
+        assertThat(alone.count()).containsEntry(MemberState.ALIVE, 1L);
+    }
+
     @Test
     void changed_timeouts_apply_to_members_that_already_run() {
         SwimNetwork network = friends(5);
