@@ -150,7 +150,8 @@ record DistributionCommands(
         }
         if (!Files.isRegularFile(Path.of(signature))) {
             throw new RefusedArchiveException(
-                    "%s is missing; `mycelium dist installer` writes it".formatted(signature));
+                    "%s is missing; download it with the archive, or run `./mycelium dist installer` in a source checkout"
+                            .formatted(signature));
         }
         var archive = new SignedArchive(
                 () -> Files.newInputStream(file),

@@ -230,7 +230,8 @@ class NetworkDirectorTest {
         director.withdraw("weather");
         loads();
         assertThat(director.directives()).isEmpty();
-        assertThatThrownBy(() -> director.withdraw("weather")).hasMessageContaining("Nothing is directed");
+        assertThatThrownBy(() -> director.withdraw("weather"))
+                .hasMessage("Nothing is directed about weather; the network has no directives.");
     }
 
     @Test

@@ -32,7 +32,9 @@ public record SignedArchive(Content content, long size, byte[] signature) {
             }
             return Arrays.copyOfRange(blob, blob.length - SIGNATURE_BYTES, blob.length);
         } catch (IllegalArgumentException e) {
-            throw new RefusedArchiveException("its signature file is not an SSH signature", e);
+            var refused = new RefusedArchiveException("its signature file is truncated, or is not an SSH signature");
+            refused.initCause(e);
+            throw refused;
         }
     }
 

@@ -121,9 +121,9 @@ class ArchivesTest {
         assertThat(SignedArchive.parseSignature(
                         "-----BEGIN SSH SIGNATURE-----\r\n" + blob + "\r\n-----END SSH SIGNATURE-----"))
                 .isEqualTo("x".repeat(64).getBytes(US_ASCII));
-        for (String invalid : List.of("", "not a signature!", "QUJD".repeat(40))) {
+        for (String invalid : List.of("", "not a signature!", "QUJD".repeat(40), blob.substring(0, 41))) {
             assertThatThrownBy(() -> SignedArchive.parseSignature(invalid))
-                    .hasMessageContaining("not an SSH signature");
+                    .hasMessage("its signature file is truncated, or is not an SSH signature");
         }
     }
 

@@ -289,11 +289,10 @@ public final class DirectivePublisher {
         DesiredState.Directives all = desired.directives();
         if (all.given().stream().noneMatch(d -> d.key().equals(key))
                 && !DesiredState.unreadable(all).contains(key)) {
+            String others = all.given().stream().map(Directive::key).collect(Collectors.joining(", "));
             throw new RefusedException(
-                    "Nothing is directed about %s; there is: %s."
-                            .formatted(
-                                    key,
-                                    all.given().stream().map(Directive::key).collect(Collectors.joining(", "))),
+                    "Nothing is directed about %s; %s."
+                            .formatted(key, others.isEmpty() ? "the network has no directives" : "there is: " + others),
                     null);
         }
         Signing.publish(statements, DirectiveCodec.KIND, key, DirectiveCodec::withdrawal, Signing.FOREVER);
