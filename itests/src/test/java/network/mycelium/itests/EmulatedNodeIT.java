@@ -89,9 +89,13 @@ class EmulatedNodeIT {
         Path java = temp.resolve("java");
         execute(Map.of(), FOREIGN, uname, "wrap", dist.resolve("runtime"), java).ok();
 
-        NodeProcess founder = network.founder();
+        // An emulated JVM can pause for many seconds, and this test is not about failure detection.
+        String patient = "suspect.heartbeats = 60";
+        NodeProcess founder =
+                network.set("network.mycelium.membership", patient).founder();
         Path config = Files.createDirectories(temp.resolve("edge/config"));
         Files.writeString(config.resolve("network.mycelium.libp2p.conf"), "listen = /ip4/127.0.0.1/tcp/0\n");
+        Files.writeString(config.resolve("network.mycelium.membership.conf"), patient);
         NodeProcess edge = NodeProcess.launch(List.of("env", "MYCELIUM_JAVA_HOME=" + java), dist, config.getParent());
         network.join(founder, network.add(edge), "edge");
         network.publish(founder, "1.0.0");
