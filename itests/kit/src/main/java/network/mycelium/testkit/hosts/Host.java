@@ -13,7 +13,6 @@ public final class Host {
     private static final String TRACES = """
             ls /run/netns | sed 's/^/namespace /'
             ls /sys/class/net | sed 's/^/interface /'
-            cut -d ' ' -f 5 /proc/self/mountinfo | sed 's/^/mount /'
             for node in /run/mycelium/*; do
               [ -d "$node" ] || continue
               find /sys/fs/cgroup -type d -path "*mycelium-${node##*/}/*" | sed 's/^/group /'
@@ -61,7 +60,8 @@ public final class Host {
     public List<String> traces() throws IOException {
         Stream<String> processes = processes().stream()
                 .map(process -> "process " + process.info().commandLine().orElse("that ended"));
-        return Stream.concat(run("sh", "-c", TRACES).lines(), processes)
+        Stream<String> mounts = own.addedMounts().stream().map(path -> "mount " + path);
+        return Stream.concat(run("sh", "-c", TRACES).lines(), Stream.concat(mounts, processes))
                 .sorted()
                 .toList();
     }

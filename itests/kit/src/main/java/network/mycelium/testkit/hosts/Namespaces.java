@@ -2,6 +2,8 @@ package network.mycelium.testkit.hosts;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +27,10 @@ final class Namespaces implements AutoCloseable {
             ip link set lo up
             """;
 
+    private record Mount(String id, String path) {}
+
     private final Process holder;
+    private List<Mount> initial = List.of();
 
     private Namespaces(Process holder) {
         this.holder = holder;
@@ -44,12 +49,28 @@ final class Namespaces implements AutoCloseable {
         var output = holder.inputReader(StandardCharsets.UTF_8);
         while ((line = output.readLine()) != null) {
             if (line.equals("ready")) {
+                namespaces.initial = namespaces.mounts();
                 return namespaces;
             }
             said.append(line).append(' ');
         }
         namespaces.close();
         throw new IOException(said.toString().strip());
+    }
+
+    private List<Mount> mounts() throws IOException {
+        return Files.readAllLines(Path.of("/proc", Long.toString(pid()), "mountinfo")).stream()
+                .map(line -> line.split(" ", -1))
+                .map(fields -> new Mount(fields[0], fields[4]))
+                .toList();
+    }
+
+    /// The paths that were mounted within. Inherited mounts do not count, because those of other tests disappear.
+    List<String> addedMounts() throws IOException {
+        return mounts().stream()
+                .filter(one -> !initial.contains(one))
+                .map(Mount::path)
+                .toList();
     }
 
     long pid() {
