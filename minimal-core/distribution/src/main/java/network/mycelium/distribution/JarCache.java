@@ -23,7 +23,7 @@ final class JarCache {
     private final String tools;
     private final Set<Path> used = ConcurrentHashMap.newKeySet();
 
-    /// @param code the classes that rewrite, as a jar or a directory; other code or another Java starts anew
+    /// @param code the classes that rewrite, as a jar or a directory; other code or another Java invalidates the cache
     JarCache(Path directory, Path code) throws IOException {
         this.directory = Files.createDirectories(directory);
         var digests = new StringBuilder(Runtime.version().toString());
