@@ -8,6 +8,7 @@ import network.mycelium.containers.runtime.Container.Condition;
 import network.mycelium.containers.runtime.Container.State;
 import network.mycelium.containers.runtime.health.HealthProbe;
 import network.mycelium.containers.runtime.health.ProbeRunner;
+import network.mycelium.containers.runtime.health.ProbeThreads;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Machine;
@@ -49,6 +50,7 @@ final class Lifecycle {
     private final ContainerSpec spec;
     private final HealthProbe.Commands commands;
     private final Consumer<Event> events;
+    private final ProbeThreads probes = new ProbeThreads();
 
     /// This object guards what follows, and is notified when it changes.
     private Now now = new Now(State.ENDED, Condition.UNHEALTHY, -1, "", 0, 0);
@@ -58,7 +60,6 @@ final class Lifecycle {
     private String fatal = "";
 
     private boolean hasStarted;
-    private Thread monitor;
     private Thread follower;
     private boolean wanted = true;
     private boolean left;
@@ -144,9 +145,7 @@ final class Lifecycle {
         hasStarted = spec.probes().startup().isEmpty();
         Condition condition = ProbeRunner.isAwaited(spec) ? Condition.STARTING : Condition.HEALTHY;
         change(new Now(State.RUNNING, condition, now.exitCode(), now.fault(), restarts, 0));
-        monitor = Thread.ofVirtual()
-                .name("health of " + spec.id())
-                .start(new ProbeRunner(spec, commands, new ProbeResults(next)));
+        probes.start(new ProbeRunner(spec, commands, new ProbeResults(next)));
     }
 
     /// Applies the results of checks while their run is the present one.
@@ -235,9 +234,7 @@ final class Lifecycle {
             run = null;
             int code = end == null ? -1 : end.code();
             change(new Now(now.state(), Condition.UNHEALTHY, code, why, now.restarts(), now.outOfMemory()));
-            if (monitor != null) {
-                monitor.interrupt();
-            }
+            probes.interrupt();
         }
         killed(end == null ? 0 : end.killed());
         tell(fenced ? Event.Kind.FENCED : Event.Kind.ENDED, why);
@@ -318,9 +315,7 @@ final class Lifecycle {
         if (follower != null) {
             follower.interrupt();
         }
-        if (monitor != null) {
-            monitor.interrupt();
-        }
+        probes.interrupt();
         notifyAll();
     }
 
@@ -363,6 +358,8 @@ final class Lifecycle {
             synchronized (this) {
                 change(now.in(State.REMOVED));
             }
+            // The runc of a check that is still under way would create its state directory again.
+            probes.await();
             Supervised.remove(machine, place, spec.id());
         });
     }

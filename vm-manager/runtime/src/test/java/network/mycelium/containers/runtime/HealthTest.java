@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.containers.runtime.health.HealthProbe;
@@ -56,6 +57,32 @@ class HealthTest {
             assertEquals(
                     List.of(Event.Kind.HEALTHY, Event.Kind.UNHEALTHY, Event.Kind.ENDED, Event.Kind.RESTARTED),
                     events.subList(0, 4));
+        }
+    }
+
+    @Test
+    void a_removal_waits_for_the_thread_that_checks_the_container() throws Exception {
+        var lab = new Lab(folder);
+        var started = new CompletableFuture<Container>();
+        var checking = new CompletableFuture<Thread>();
+        try (var runtime = lab.runtime()) {
+            // The listener holds that thread until the removal has begun.
+            runtime.listen(event -> {
+                if (event.kind() == Event.Kind.HEALTHY && checking.complete(Thread.currentThread())) {
+                    while (started.join().state() != Container.State.REMOVED) {
+                        Thread.yield();
+                    }
+                }
+            });
+            started.complete(runtime.start(lab.spec("checked", "sleep 100")
+                    .health(each(new Health.Command(List.of("echo")), PATIENCE))
+                    .stop("KILL", Duration.ofSeconds(5))
+                    .build()));
+            Lab.await("it is healthy", checking::isDone);
+
+            started.join().remove();
+
+            assertEquals(Thread.State.TERMINATED, checking.join().getState());
         }
     }
 

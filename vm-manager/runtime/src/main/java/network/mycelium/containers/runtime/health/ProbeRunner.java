@@ -4,6 +4,7 @@ import java.util.Optional;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Health;
 import network.mycelium.containers.runtime.spec.Probes;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// Runs the health check or the probes of one run of a program, until its thread is interrupted.
 public record ProbeRunner(ContainerSpec spec, HealthProbe.Commands commands, Listener listener) implements Runnable {
@@ -64,7 +65,10 @@ public record ProbeRunner(ContainerSpec spec, HealthProbe.Commands commands, Lis
                 liveness.get().join();
             }
         } finally {
-            liveness.ifPresent(Thread::interrupt);
+            if (liveness.isPresent()) {
+                liveness.get().interrupt();
+                Uninterruptible.cleanUp(liveness.get()::join);
+            }
         }
     }
 
