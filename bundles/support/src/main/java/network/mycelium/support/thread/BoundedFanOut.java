@@ -62,10 +62,10 @@ public final class BoundedFanOut<S, T> {
             tasks.add(running.computeIfAbsent(source, _ -> prepare(source, begun)));
         }
         start(begun);
-        var patience = new Patience();
+        var deadline = new Deadline();
         List<Answer<T>> answers = new ArrayList<>();
         for (FutureTask<T> task : tasks) {
-            answers.add(answer(task, patience));
+            answers.add(answer(task, deadline));
         }
         return answers;
     }
@@ -103,7 +103,7 @@ public final class BoundedFanOut<S, T> {
 
     /// The remaining time of the shared timeout. Time in which the host is paused does not count, because no source can
     /// respond then.
-    private final class Patience {
+    private final class Deadline {
         private long end = nanos.getAsLong() + limit.toNanos();
 
         T await(FutureTask<T> task) throws InterruptedException, ExecutionException, TimeoutException {
@@ -122,9 +122,9 @@ public final class BoundedFanOut<S, T> {
         }
     }
 
-    private Answer<T> answer(FutureTask<T> task, Patience patience) throws InterruptedException {
+    private Answer<T> answer(FutureTask<T> task, Deadline deadline) throws InterruptedException {
         try {
-            return new Answer<>(Optional.of(patience.await(task)), "");
+            return new Answer<>(Optional.of(deadline.await(task)), "");
         } catch (TimeoutException e) {
             task.cancel(true);
             return failed("there was no answer within %.0f seconds".formatted(limit.toMillis() / 1e3));
