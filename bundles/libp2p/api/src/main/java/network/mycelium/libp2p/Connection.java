@@ -1,6 +1,7 @@
 package network.mycelium.libp2p;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,13 @@ public interface Connection extends AutoCloseable {
 
     /// Payload bytes of all streams, out.
     long bytesOut();
+
+    /// The latest round trip that the muxer measured, queues included. Empty before the first measurement.
+    ///
+    /// @since 1.6
+    default Optional<Duration> roundTrip() {
+        return Optional.empty();
+    }
 
     /// The streams that are open now.
     List<Stream> streams();

@@ -46,6 +46,14 @@ public interface Stream extends AutoCloseable {
     /// How long any one read or write may wait from now on; zero means for ever, which is the default.
     void timeout(Duration limit);
 
+    /// Sets the priority of later writes; it is [TrafficClass#DEFAULT] at first. The stream's bytes stay in order.
+    ///
+    /// @return this stream
+    /// @since 1.6
+    default Stream trafficClass(TrafficClass value) {
+        return this;
+    }
+
     /// Says whether a handler has nothing under way on a stream that it keeps open between requests. An idle stream is
     /// closed at once when its protocol is taken back; one that is not, as each is at first, has a while to end.
     void idle(boolean now);

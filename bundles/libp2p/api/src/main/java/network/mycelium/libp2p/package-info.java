@@ -4,7 +4,7 @@
 /// a [ProtocolHandler][network.mycelium.libp2p.ProtocolHandler] or a
 /// [ConnectionGate][network.mycelium.libp2p.ConnectionGate] is registered there, and works from that moment on.
 @Export
-@Version("1.5.0")
+@Version("1.6.0")
 package network.mycelium.libp2p;
 
 import org.osgi.annotation.bundle.Export;

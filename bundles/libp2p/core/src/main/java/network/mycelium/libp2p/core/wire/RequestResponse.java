@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.RequestMetrics.Outcome;
 
 /// A protocol with one request and one response per stream, each prefixed with its length. This class is the client,
@@ -22,6 +23,7 @@ public final class RequestResponse<Q, A> {
     final MessageCodec<Q> requests;
     final MessageCodec<A> responses;
     final RequestMetrics metrics;
+    volatile TrafficClass trafficClass = TrafficClass.DEFAULT;
 
     /// Opens a stream to the server.
     @FunctionalInterface
@@ -44,6 +46,12 @@ public final class RequestResponse<Q, A> {
     public static <A> RequestResponse<Void, A> withoutRequest(
             String protocol, Duration timeout, MessageCodec<A> responses) {
         return new RequestResponse<>(protocol, timeout, null, responses);
+    }
+
+    /// Sets the priority of requests and responses. Call it before the first use.
+    public RequestResponse<Q, A> trafficClass(TrafficClass value) {
+        trafficClass = value;
+        return this;
     }
 
     /// Creates the handler to register with [Host#handle].
@@ -90,6 +98,7 @@ public final class RequestResponse<Q, A> {
         }
         try (Stream stream = opener.open(protocol)) {
             stream.timeout(limit);
+            stream.trafficClass(trafficClass);
             if (requests == null) {
                 stream.closeWrite();
             } else {

@@ -108,6 +108,7 @@ public final class RequestServer<Q, A> implements ProtocolHandler, MetricSource 
 
     private Outcome serve(Stream stream) throws IOException {
         stream.timeout(rpc.timeout);
+        stream.trafficClass(rpc.trafficClass);
         InputStream in = stream.input();
         int size = rpc.requests == null ? 0 : Delimited.size(in, rpc.requests.maxBytes());
         if (size < 0) {

@@ -206,6 +206,11 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
     }
 
     @Override
+    public Optional<Duration> roundTrip() {
+        return Optional.of(session.roundTripNanos()).filter(nanos -> nanos > 0).map(Duration::ofNanos);
+    }
+
+    @Override
     public List<Stream> streams() {
         return session.streams().stream()
                 .map(YamuxStream::attachment)
