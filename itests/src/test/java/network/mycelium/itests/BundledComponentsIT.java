@@ -86,8 +86,7 @@ public class BundledComponentsIT {
                         "libp2p", "listen = /ip4/127.0.0.1/tcp/0",
                         "http", "port = 0",
                         "kubernetes", "port = 0",
-                        "shell.ssh", "port = 0",
-                        "component", "start.timeout.millis = 60000\nready.timeout.millis = 60000")
+                        "shell.ssh", "port = 0")
                 .entrySet()) {
             Files.writeString(
                     home.resolve("config/network.mycelium." + setting.getKey() + ".conf"), setting.getValue() + "\n");

@@ -9,9 +9,6 @@ import java.util.Map;
 final class Groundwork {
     private static final String UP = "mycelium up";
     private static final String INIT = "mycelium init --network-name first --no-recovery";
-    /// What stands still while it starts does not hang.
-    private static final String PATIENT =
-            "mycelium node config network.mycelium.component start.timeout.millis=60000 ready.timeout.millis=60000";
 
     /// Always the same bytes, so that they have the CIDs that the pages show.
     private static final String PHOTOS = """
@@ -45,11 +42,11 @@ final class Groundwork {
             entry(
                     "docs/keys.md#Sign without syncing",
                     List.of(stop("porch"), stop("anew"), "mycelium --home /tmp/anew up")),
-            entry("docs/ipfs.md#IPFS storage", List.of(UP, PATIENT, INIT, PHOTOS)),
-            entry("ipfs-bundle/README.md#ipfs", List.of(UP, PATIENT, PHOTOS, "mycelium component load ipfs")),
+            entry("docs/ipfs.md#IPFS storage", List.of(UP, INIT, PHOTOS)),
+            entry("ipfs-bundle/README.md#ipfs", List.of(UP, PHOTOS, "mycelium component load ipfs")),
             entry(
                     "docs/spores.md#Start the store",
-                    List.of(UP, PATIENT, INIT, join("alder"), join("oak"), "mkdir -p /var/backups")),
+                    List.of(UP, INIT, join("alder"), join("oak"), "mkdir -p /var/backups")),
             entry(
                     "docs/spores.md#When the majority is lost",
                     List.of(
@@ -60,7 +57,7 @@ final class Groundwork {
             entry("docs/backup.md#Restore a node", List.of(LOSS)),
             entry(
                     "docs/dashboard.md#Open the dashboard",
-                    List.of(UP, PATIENT, "mycelium node config network.mycelium.http port=0")));
+                    List.of(UP, "mycelium node config network.mycelium.http port=0")));
 
     private Groundwork() {}
 

@@ -64,8 +64,6 @@ class PopularBundlesIT {
         all.addAll(callers());
         startFelix(all);
 
-        Path config = Files.createDirectories(temp.resolve("home/config"));
-        Files.writeString(config.resolve("network.mycelium.component.conf"), "start.timeout.millis = 60000\n");
         node = NodeProcess.start(temp.resolve("home"));
         String key = temp.resolve("key.pem").toString();
         String repository = temp.resolve("repository").toString();

@@ -25,6 +25,7 @@ import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.ResolutionFailure;
 import network.mycelium.component.provider.framework.ThreadLeaks;
 import network.mycelium.component.provider.framework.Wires;
+import network.mycelium.component.provider.framework.WorkDeadline;
 import network.mycelium.component.provider.plan.Draft;
 import network.mycelium.component.provider.plan.Planner;
 import network.mycelium.component.provider.state.Journal;
@@ -222,7 +223,7 @@ final class ChangeRunner {
             List<Bundle> resolved = new ArrayList<>(dependents);
             for (Bundle bundle : dependents.reversed()) {
                 progress.report("stopping " + Planner.id(bundle) + " to rewire it");
-                report(List.of(installed.stop(bundle)));
+                report(List.of(installed.stop(bundle, progress::report)));
                 if (installed.isStopping(List.of(bundle))) {
                     throw notRewired(Planner.id(bundle) + " did not stop in time");
                 }
@@ -268,6 +269,8 @@ final class ChangeRunner {
                         "%s cannot be loaded: %s."
                                 .formatted(draft.plan().component(), ResolutionFailure.explain(installed, resolved)));
             }
+            Duration timeout = readyTimeout.get();
+            var ready = new WorkDeadline(timeout, progress::report);
             Map<String, Bundle> all = installed.all();
             for (Bundle bundle : draft.next().running().stream()
                     .map(all::get)
@@ -278,14 +281,10 @@ final class ChangeRunner {
                 startOne(bundle);
             }
             try {
-                Duration timeout = readyTimeout.get();
-                long began = System.nanoTime();
-                String problem = readiness.await(awaited, timeout);
+                String problem = readiness.await(awaited, ready);
                 if (!problem.isEmpty()) {
                     // A failed activation ends the wait early.
-                    String within = System.nanoTime() - began < timeout.toNanos()
-                            ? ""
-                            : " within " + InstalledBundles.seconds(timeout);
+                    String within = ready.hasExpired() ? " within " + InstalledBundles.seconds(timeout) : "";
                     throw new ComponentException(
                             unlessNodeStops(Kind.NOT_READY),
                             "%s was not ready%s and was removed again: %s."
@@ -299,7 +298,7 @@ final class ChangeRunner {
 
         private void startOne(Bundle bundle) throws ComponentException {
             try {
-                installed.start(bundle);
+                installed.start(bundle, progress::report);
             } catch (BundleException e) {
                 Throwable root = InstalledBundles.root(e);
                 boolean isNew =
@@ -326,7 +325,7 @@ final class ChangeRunner {
             progress.report("removing "
                     + String.join(", ", bundles.stream().map(Planner::id).toList()));
             ThreadLeaks threads = installed.threadsOf(bundles);
-            List<String> problems = new ArrayList<>(installed.remove(bundles));
+            List<String> problems = new ArrayList<>(installed.remove(bundles, progress::report));
             // The threads of a bundle that still stops are no leak.
             List<String> leaked = installed.isStopping(bundles) ? List.of() : threads.find();
             if (!leaked.isEmpty()) {

@@ -17,6 +17,7 @@ import network.mycelium.component.ComponentManager.Progress;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.Verdict;
+import network.mycelium.component.provider.framework.WorkDeadline;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
@@ -159,15 +160,16 @@ final class ComponentRecovery implements Supervisor.Ward {
         component.bundles().forEach(digest -> bundles.add(all.get(digest)));
         boolean allActive =
                 bundles.stream().allMatch(b -> b.getState() == Bundle.ACTIVE || InstalledBundles.isFragment(b));
+        var ready = new WorkDeadline(timeout);
         try {
             Bundle root = all.get(component.root());
-            if (allActive && !readiness.restartFailed(bundles, timeout) && root != null) {
+            if (allActive && !readiness.restartFailed(bundles) && root != null) {
                 installed.stop(root);
             }
             for (String digest : component.bundles()) {
                 installed.start(all.get(digest));
             }
-            problems.add(readiness.await(bundles, timeout));
+            problems.add(readiness.await(bundles, ready));
         } catch (BundleException | TimeoutException e) {
             problems.add(e.getMessage());
         } catch (InterruptedException e) {

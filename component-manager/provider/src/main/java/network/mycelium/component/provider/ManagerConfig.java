@@ -8,11 +8,11 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 public @interface ManagerConfig {
     String PID = "network.mycelium.component";
 
-    @AttributeDefinition(description = "Milliseconds that a bundle may take to start", min = "0")
-    long start_timeout_millis() default 10_000;
+    @AttributeDefinition(description = "Milliseconds that a bundle may start without progress", min = "0")
+    long start_timeout_millis() default 60_000;
 
-    @AttributeDefinition(description = "Milliseconds that a bundle may take to stop", min = "0")
-    long stop_timeout_millis() default 5_000;
+    @AttributeDefinition(description = "Milliseconds that a bundle may stop without progress", min = "0")
+    long stop_timeout_millis() default 15_000;
 
     @AttributeDefinition(description = "Former name of stop.grace.millis, used if that is not set", min = "0")
     long stop_patience_millis() default 30_000;
@@ -27,9 +27,9 @@ public @interface ManagerConfig {
     long fetch_timeout_millis() default 600_000;
 
     @AttributeDefinition(
-            description = "Milliseconds until a component's services and health checks must be up",
+            description = "Milliseconds without progress until a component's services and health checks must be up",
             min = "0")
-    long ready_timeout_millis() default 10_000;
+    long ready_timeout_millis() default 30_000;
 
     @AttributeDefinition(description = "Former name of command.wait.millis, used if that is not set", min = "0")
     long command_patience_millis() default 10_000;

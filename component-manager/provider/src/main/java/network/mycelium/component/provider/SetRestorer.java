@@ -41,7 +41,7 @@ record SetRestorer(BundleStore store, BundleFetcher fetcher, InstalledBundles in
                 problems.add(installed.stop(bundle));
             }
         }
-        problems.addAll(installed.remove(difference.remove()));
+        problems.addAll(installed.remove(difference.remove(), Progress.NONE::report));
         Set<String> there = installed.all().keySet();
         for (String digest : set.running()) {
             try {

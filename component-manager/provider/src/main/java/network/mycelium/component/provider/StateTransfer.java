@@ -11,6 +11,7 @@ import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.StateHandOver;
 import network.mycelium.component.provider.framework.BoundedCall;
 import network.mycelium.component.provider.framework.InstalledBundles;
+import network.mycelium.component.provider.framework.WorkDeadline;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -97,7 +98,7 @@ final class StateTransfer {
     private void call(ServiceReference<?> reference, Consumer<StateHandOver> step) throws Exception {
         if (context.getService(reference) instanceof StateHandOver service) {
             try {
-                BoundedCall.run("state hand-over", timeout, () -> {
+                BoundedCall.run("state hand-over", new WorkDeadline(timeout), () -> {
                     step.accept(service);
                     return null;
                 });

@@ -17,6 +17,7 @@ import network.mycelium.component.provider.framework.BundleDiagnosis;
 import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.framework.Verdict.Kind;
+import network.mycelium.component.provider.framework.WorkDeadline;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,7 +102,7 @@ class DsReadinessTest {
     }
 
     private String awaited(List<Bundle> bundles) throws InterruptedException {
-        return bench.readiness.await(bundles, Duration.ofMillis(300));
+        return bench.readiness.await(bundles, new WorkDeadline(Duration.ofMillis(300)));
     }
 
     private void configure(String pid, Map<String, Object> values) throws Exception {
@@ -170,6 +171,7 @@ class DsReadinessTest {
 
     @Test
     void a_delayed_component_that_hangs_is_not_ready() throws Exception {
+        bench.startTimeout = Duration.ofMillis(300);
         assertThat(awaited(started(own("1.0.0", ds("p", "", SERVICE, "<property name='mode' value='hang'/>")))))
                 .contains("activating DS component p took more than 0.3 s");
     }
@@ -177,7 +179,7 @@ class DsReadinessTest {
     @Test
     void a_delayed_component_is_released_after_its_probe() throws Exception {
         List<Bundle> bundles = started(own("1.0.0", ds("p", "", SERVICE)));
-        assertThat(bench.readiness.await(bundles, SOON)).isEmpty();
+        assertThat(bench.readiness.await(bundles, new WorkDeadline(SOON))).isEmpty();
         assertThat(bundles.getFirst().getRegisteredServices()[0].getUsingBundles())
                 .isNullOrEmpty();
     }
@@ -192,7 +194,7 @@ class DsReadinessTest {
                     .isEqualTo("a 1.0.0: DS component p waits for service java.lang.Readable (reference source)");
             assertThat(bench.readiness.status(bundles).kind()).isEqualTo(Kind.UNSATISFIED);
             var source = bench.context.registerService(Readable.class, buffer -> -1, null);
-            assertThat(bench.readiness.await(bundles, SOON)).isEmpty();
+            assertThat(bench.readiness.await(bundles, new WorkDeadline(SOON))).isEmpty();
             configure("p", Map.of("source.target", "(a=b)"));
             await().untilAsserted(
                             () -> assertThat(bench.readiness.problem(bundles)).contains("java.lang.Readable (a=b)"));
@@ -249,7 +251,7 @@ class DsReadinessTest {
         String presence = "<reference name='presence' interface='network.mycelium.identity.Presence'/>";
         List<Bundle> bundles = started(own("1.0.0", ds("first", IMMEDIATE, NEEDS), ds("member", IMMEDIATE, presence)));
 
-        assertThat(bench.readiness.await(bundles, SOON))
+        assertThat(bench.readiness.await(bundles, new WorkDeadline(SOON)))
                 .isEqualTo("this node is in no network; run `network init` or `network join` first"
                         + " (2 DS components wait for services such as network.mycelium.identity.Presence)");
         Files.createFile(Files.createDirectories(temp.resolve("state/network")).resolve("genesis"));
@@ -269,7 +271,7 @@ class DsReadinessTest {
         String optional = "org.absent;version=\"[1,2)\";resolution:=optional";
         List<Bundle> bundles =
                 started(foreign(parts).add("Import-Package", optional).offers("never.Comes"));
-        assertThat(bench.readiness.await(bundles, SOON)).isEmpty();
+        assertThat(bench.readiness.await(bundles, new WorkDeadline(SOON))).isEmpty();
         assertThat(bench.readiness.status(bundles)).isEqualTo(new Verdict(Kind.READY, ""));
         assertThat(new BundleDiagnosis(bench.context).findings(bundles))
                 .hasSize(4)
@@ -278,7 +280,7 @@ class DsReadinessTest {
         assertThat(awaited(
                         started(foreign(parts).add("Import-Package", optional).needs("java.lang.Readable"))))
                 .contains("plugin waits for service");
-        assertThat(bench.readiness.await(started(foreign(parts)), SOON)).contains("NoClassDefFoundError");
+        assertThat(bench.readiness.await(started(foreign(parts)), new WorkDeadline(SOON))).contains("NoClassDefFoundError");
         assertThat(awaited(started(own("1.0.0", parts)))).contains("plugin waits for service");
     }
 

@@ -10,9 +10,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.component.ComponentException;
-import network.mycelium.component.provider.framework.Readiness;
+import network.mycelium.component.provider.framework.WorkDeadline;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -80,7 +79,7 @@ class ReadinessTest {
         System.clearProperty("test.stops");
         started(TestBundle.named("slow", "1.0.0").activator(Activators.StopsLate.class));
         Bundle lacking = started(TestBundle.component("a", "1.0.0").offers(RUNNABLE));
-        var waiting = new FutureTask<>(() -> bench.readiness.await(List.of(lacking), Duration.ofMinutes(1)));
+        var waiting = new FutureTask<>(() -> bench.readiness.await(List.of(lacking), new WorkDeadline(Duration.ofMinutes(1))));
         Thread.ofVirtual().start(waiting);
         bench.framework.stop();
         try {
@@ -126,6 +125,36 @@ class ReadinessTest {
     }
 
     @Test
+    void a_start_that_hangs_fails_with_its_place_and_stack_trace() throws Exception {
+        System.clearProperty("test.started");
+        bench.startTimeout = Duration.ofSeconds(1);
+        bench.publish(TestBundle.component("a", "1.0.0").activator(Activators.Waits.class));
+        assertThatThrownBy(() -> bench.load("a")).hasMessageContaining("it did not start within 1.0 s, at ");
+        assertThat(bench.installed.failures().traces(List.of("a 1.0.0"), ""))
+                .singleElement()
+                .asString()
+                .contains("Felix.startBundle");
+    }
+
+    @Test
+    void a_start_that_hangs_does_not_delay_the_stop_of_the_node() throws Exception {
+        System.clearProperty("test.started");
+        System.clearProperty("test.stops");
+        started(TestBundle.named("slow", "1.0.0").activator(Activators.StopsLate.class));
+        bench.startTimeout = Duration.ofHours(1);
+        bench.publish(TestBundle.component("a", "1.0.0").activator(Activators.Waits.class));
+        var loading = new FutureTask<>(() -> bench.load("a"));
+        Thread.ofVirtual().start(loading);
+        await().until(() -> bench.installed.all().values().stream().anyMatch(one -> one.getState() == Bundle.STARTING));
+        bench.framework.stop();
+        try {
+            assertThatThrownBy(() -> loading.get(1, TimeUnit.MINUTES)).hasMessageContaining("the node stops");
+        } finally {
+            System.setProperty("test.stops", "");
+        }
+    }
+
+    @Test
     void a_fragment_is_up_when_it_is_attached() throws Exception {
         Bundle fragment = bench.install(TestBundle.named("f", "1.0.0").header("Fragment-Host", "host"));
         assertThat(problem(fragment)).contains("is not attached");
@@ -157,24 +186,8 @@ class ReadinessTest {
             late.getBundleContext().registerService(Runnable.class, () -> {}, null);
         });
         waiting.await();
-        assertThat(bench.readiness.await(List.of(late), Duration.ofSeconds(10))).isEmpty();
+        assertThat(bench.readiness.await(List.of(late), new WorkDeadline(Duration.ofSeconds(10)))).isEmpty();
         Bundle never = started(TestBundle.component("b", "1.0.0").offers(RUNNABLE));
-        assertThat(bench.readiness.await(List.of(never), Duration.ofMillis(50))).contains("b 1.0.0");
-    }
-
-    @Test
-    void what_comes_late_because_the_machine_stood_still_is_up() throws Exception {
-        Bundle late = started(TestBundle.component("a", "1.0.0").offers(RUNNABLE));
-        long hour = Duration.ofHours(1).toNanos();
-        var looks = new AtomicInteger();
-        // The third look is the one after the first step of waiting.
-        var readiness = new Readiness(bench.context, bench.installed, () -> {
-            int look = looks.incrementAndGet();
-            if (look == 4) {
-                late.getBundleContext().registerService(Runnable.class, () -> {}, null);
-            }
-            return look < 3 ? 0 : hour;
-        });
-        assertThat(readiness.await(List.of(late), Duration.ofSeconds(1))).isEmpty();
+        assertThat(bench.readiness.await(List.of(never), new WorkDeadline(Duration.ofMillis(50)))).contains("b 1.0.0");
     }
 }

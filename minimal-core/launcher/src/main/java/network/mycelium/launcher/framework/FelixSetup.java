@@ -59,6 +59,8 @@ final class FelixSetup {
         config.put("felix.resolver.parallelism", "1");
         // The node bundle's ConfigurationStore.
         config.put("felix.cm.pm", "mycelium");
+        // SCR fails whatever waits longer for a component that is being activated. Its default is five seconds.
+        config.put("ds.lock.timeout.milliseconds", "120000");
         config.put("gosh.args", "--nointeractive --noshutdown");
         config.put("mycelium.home", home.dir().toString());
         config.put(HomeReset.PROPERTY, "true");

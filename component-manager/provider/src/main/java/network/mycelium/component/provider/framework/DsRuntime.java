@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
@@ -53,7 +54,7 @@ final class DsRuntime {
     ///
     /// @return those that gave no service
     /// @throws TimeoutException with the component that took too long
-    List<DsComponent> probe(List<DsComponent> delayed, Duration timeout) throws InterruptedException, TimeoutException {
+    List<DsComponent> probe(List<DsComponent> delayed, Supplier<WorkDeadline> deadlines) throws InterruptedException, TimeoutException {
         List<DsComponent> failed = new ArrayList<>();
         List<ServiceReference<?>> held = new ArrayList<>();
         try {
@@ -64,7 +65,7 @@ final class DsRuntime {
                 }
                 String name =
                         "%s: activating DS component %s".formatted(Readiness.id(component.bundle()), component.name());
-                if (call(name, timeout, () -> context.getService(reference) != null)) {
+                if (call(name, deadlines.get(), () -> context.getService(reference) != null)) {
                     // All are held until the end, so that what they share is activated only once.
                     held.add(reference);
                 } else {
@@ -73,7 +74,7 @@ final class DsRuntime {
             }
         } finally {
             if (!held.isEmpty()) {
-                call("deactivating delayed DS components", timeout, () -> {
+                call("deactivating delayed DS components", deadlines.get(), () -> {
                     held.reversed().forEach(context::ungetService);
                     return true;
                 });
@@ -97,7 +98,7 @@ final class DsRuntime {
     void restart(DsComponent component, Duration timeout) throws InterruptedException, TimeoutException {
         call(
                 "restarting DS component " + component.name(),
-                timeout,
+                new WorkDeadline(timeout),
                 () -> withRuntime(false, runtime -> {
                     var enabled = runtime.disableComponent(component.description())
                             .flatMap(disabled -> runtime.enableComponent(component.description()));
@@ -111,16 +112,15 @@ final class DsRuntime {
     }
 
     /// Runs code of a bundle, which may hang.
-    private static boolean call(String name, Duration timeout, Callable<Boolean> call)
+    private static boolean call(String name, WorkDeadline deadline, Callable<Boolean> call)
             throws InterruptedException, TimeoutException {
         try {
-            return BoundedCall.run(name, timeout, call);
+            return BoundedCall.run(name, deadline, call);
         } catch (InterruptedException e) {
             throw e;
         } catch (TimeoutException e) {
-            var named = new TimeoutException(name + " took more than " + InstalledBundles.seconds(timeout));
-            named.initCause(e);
-            throw named;
+            LOG.log(Level.WARNING, name + " makes no progress", e);
+            throw e;
         } catch (Exception e) {
             LOG.log(Level.WARNING, name + " failed", e);
             return false;

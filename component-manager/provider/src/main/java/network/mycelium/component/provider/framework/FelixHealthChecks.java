@@ -20,7 +20,7 @@ final class FelixHealthChecks {
             return "";
         }
         try {
-            return BoundedCall.run("health check", TIMEOUT, () -> {
+            return BoundedCall.run("health check", new WorkDeadline(TIMEOUT), () -> {
                 Object result = invoke(check, "execute");
                 return Boolean.TRUE.equals(invoke(result, "isOk")) ? "" : "reports " + result;
             });

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -15,10 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.repository.BundleRef;
@@ -36,11 +33,12 @@ import org.osgi.resource.Resource;
 import org.osgi.resource.Wiring;
 
 /// The bundles of components in the framework, known by their digest, and what can be done to them. Everything
-/// that runs foreign code is bounded in time. A bundle that does not stop in time is no longer counted, and leaves the
+/// that runs foreign code has a [WorkDeadline]. A bundle that does not stop in time is no longer counted, and leaves the
 /// framework when it has stopped.
 public final class InstalledBundles {
     private static final Logger LOG = System.getLogger(InstalledBundles.class.getName());
     private static final String LOCATION = "mycelium:";
+    private static final Duration HALT_TIMEOUT = Duration.ofSeconds(5);
 
     private final BundleContext context;
     private final Supplier<Duration> startTimeout;
@@ -217,12 +215,17 @@ public final class InstalledBundles {
     }
 
     public void start(Bundle bundle) throws BundleException {
+        start(bundle, _ -> {});
+    }
+
+    /// @param report told what a slow start waits for
+    public void start(Bundle bundle, Consumer<String> report) throws BundleException {
         if (isFragment(bundle)) {
             return;
         }
         try {
             checkHalted(bundle);
-            startLimited(bundle);
+            startLimited(bundle, report);
             // It may have been halted while it started.
             checkHalted(bundle);
             failures.clear(bundle);
@@ -240,8 +243,10 @@ public final class InstalledBundles {
         }
     }
 
-    private void startLimited(Bundle bundle) throws BundleException {
-        starter.run(startTimeout.get(), () -> {
+    private void startLimited(Bundle bundle, Consumer<String> report) throws BundleException {
+        var deadline = new WorkDeadline(startTimeout(), report).counting(() -> Readiness.serviceCount(List.of(bundle)));
+        Supplier<Optional<String>> cancelled = () -> nodeStops() ? Optional.of("the node stops") : halted.why(bundle);
+        starter.run(Readiness.id(bundle), deadline, cancelled, () -> {
             bundle.start(Bundle.START_TRANSIENT | Bundle.START_ACTIVATION_POLICY);
             // Nobody may be waiting for it any more who would see to that.
             if (slow.contains(bundle) || halted.why(bundle).isPresent()) {
@@ -251,41 +256,30 @@ public final class InstalledBundles {
         });
     }
 
-    /// @return what went wrong, or empty; the bundle is stopped, or removed as soon as it is
-    public String stop(Bundle bundle) {
-        if (isFragment(bundle) || bundle.getState() == Bundle.UNINSTALLED) {
-            return "";
-        }
-        var task = new FutureTask<Void>(() -> {
-            bundle.stop(Bundle.STOP_TRANSIENT);
-            return null;
-        });
-        // Not interrupted when its time is over: that would end half-way what only takes longer.
-        Thread thread = Thread.ofPlatform()
-                .daemon()
-                .name("stop " + bundle.getSymbolicName())
-                .start(task);
-        try {
-            task.get(stopTimeout.get().toNanos(), TimeUnit.NANOSECONDS);
-            return "";
-        } catch (TimeoutException e) {
-            slow.add(bundle, thread);
-            return "it did not stop within " + seconds(stopTimeout.get()) + "; it is removed as soon as it has";
-        } catch (InterruptedException e) {
-            thread.interrupt();
-            Thread.currentThread().interrupt();
-            return "interrupted while it was stopped";
-        } catch (ExecutionException e) {
-            // The framework has stopped it all the same (OSGi Core 4.4.7).
-            return "its activator failed to stop: " + e.getCause();
-        }
+    Duration startTimeout() {
+        return startTimeout.get();
     }
 
-    /// Stops what may not run any more: each second that it takes longer, another one may run somewhere else.
+    boolean nodeStops() {
+        return context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING;
+    }
+
+    /// @return what went wrong, or empty; the bundle is stopped, or removed as soon as it is
+    public String stop(Bundle bundle) {
+        return stop(bundle, _ -> {});
+    }
+
+    /// @param report told what a slow stop waits for
+    public String stop(Bundle bundle, Consumer<String> report) {
+        return slow.stop(bundle, new WorkDeadline(stopTimeout.get(), report), ChronoUnit.FOREVER.getDuration());
+    }
+
+    /// Stops what may not run any more: each second that it takes longer, another one may run somewhere else. So
+    /// progress does not extend this stop beyond five seconds.
     ///
     /// @return as [#stop]
     public String halt(Bundle bundle) {
-        String problem = stop(bundle);
+        String problem = slow.stop(bundle, new WorkDeadline(stopTimeout.get()), HALT_TIMEOUT);
         slow.interrupt(bundle);
         return problem;
     }
@@ -293,17 +287,17 @@ public final class InstalledBundles {
     /// Stops and uninstalls, in the order given, and lets go of the class loaders that nobody uses.
     ///
     /// @return what went wrong, in words
-    public List<String> remove(List<Bundle> bundles) {
-        return Uninterruptible.call("component-removal", () -> removeAll(bundles));
+    public List<String> remove(List<Bundle> bundles, Consumer<String> report) {
+        return Uninterruptible.call("component-removal", () -> removeAll(bundles, report));
     }
 
-    private List<String> removeAll(List<Bundle> bundles) {
+    private List<String> removeAll(List<Bundle> bundles, Consumer<String> report) {
         if (!bundles.isEmpty()) {
             starter.retire();
         }
         List<String> problems = new ArrayList<>();
         for (Bundle bundle : bundles) {
-            String problem = stop(bundle);
+            String problem = stop(bundle, report);
             if (!problem.isEmpty()) {
                 problems.add(bundle.getSymbolicName() + ": " + problem);
             }
@@ -364,7 +358,7 @@ public final class InstalledBundles {
             }
         });
         try {
-            return done.await(stopTimeout.get().toNanos(), TimeUnit.NANOSECONDS);
+            return new WorkDeadline(stopTimeout.get()).await(() -> "still refreshing " + bundles, done::await);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

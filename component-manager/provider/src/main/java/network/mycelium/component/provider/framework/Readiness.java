@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.provider.framework.DsComponent.State;
 import network.mycelium.component.provider.framework.Verdict.Kind;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -97,48 +98,80 @@ public final class Readiness {
         recent.clear();
     }
 
-    /// Waits until bundles that were just started are ready, and activates their delayed components once. Time in which
-    /// the whole machine is paused does not count.
+    /// Waits until bundles that were just started are ready, and activates their delayed components once.
     ///
+    /// @param deadline if it was created before the start, the threads of the bundles count as their work
     /// @return why they are not ready, or empty
-    public String await(Collection<Bundle> bundles, Duration timeout) throws InterruptedException {
-        long deadline = nanos.getAsLong() + timeout.toNanos();
-        var changed = new Semaphore(0);
-        ServiceListener arrivals = event -> changed.release();
-        BundleListener states = event -> changed.release();
+    public String await(Collection<Bundle> bundles, WorkDeadline deadline) throws InterruptedException {
+        var wait = new ReadyWait(bundles, deadline);
+        ServiceListener arrivals = event -> wait.changed.release();
+        BundleListener states = event -> wait.changed.release();
         context.addServiceListener(arrivals);
         context.addBundleListener(states);
         try {
-            long failing = 0;
-            while (true) {
-                DsRules rules = rules(bundles);
-                String problem = startProblem(bundles, rules);
-                if (problem.isEmpty()) {
-                    return probe(bundles, rules, timeout);
-                }
-                long now = nanos.getAsLong();
-                long left = deadline - now;
-                if (left <= 0
-                        || failing >= FAILURE_GRACE.toNanos()
-                        || noNetwork(rules).isPresent()) {
-                    return problem;
-                }
-                if (nodeStops()) {
-                    // What it waits for is going, too; and the node has little time for that.
-                    return problem + "; the node stops";
-                }
-                long step = Math.min(left, POLL.toNanos());
-                if (changed.tryAcquire(step, TimeUnit.NANOSECONDS)) {
-                    changed.drainPermits();
-                }
-                long waited = nanos.getAsLong() - now;
-                deadline += Math.max(0, waited - 2 * step);
-                failing = failed(rules).isEmpty() ? 0 : failing + Math.min(waited, step);
-            }
+            deadline.counting(() -> serviceCount(bundles)).await(() -> "waiting, because " + wait.problem, wait);
         } finally {
             context.removeServiceListener(arrivals);
             context.removeBundleListener(states);
         }
+        return wait.problem.isEmpty() ? probe(bundles, wait.rules, deadline) : wait.problem;
+    }
+
+    /// Ends when the bundles are ready, or will not become so.
+    private final class ReadyWait implements ProgressDeadline.Wait {
+        private final Collection<Bundle> bundles;
+        private final WorkDeadline deadline;
+        private final Semaphore changed = new Semaphore(0);
+        private DsRules rules;
+        private String problem = "";
+        /// On the clock of the deadline; negative while no activation has failed.
+        private long failingSince = -1;
+
+        ReadyWait(Collection<Bundle> bundles, WorkDeadline deadline) {
+            this.bundles = bundles;
+            this.deadline = deadline;
+        }
+
+        @Override
+        public boolean await(long step, TimeUnit unit) throws InterruptedException {
+            long begun = System.nanoTime();
+            rules = rules(bundles);
+            problem = startProblem(bundles, rules);
+            if (problem.isEmpty() || hasFailed() || noNetwork(rules).isPresent()) {
+                return true;
+            }
+            if (nodeStops()) {
+                // What it waits for is going, too; and the node has little time for that.
+                problem += "; the node stops";
+                return true;
+            }
+            // Asking SCR is slow. On a small node it must leave most of the CPU to the bundles.
+            TimeUnit.NANOSECONDS.sleep(Math.min(unit.toNanos(step), 3 * (System.nanoTime() - begun)));
+            if (changed.tryAcquire(Math.min(unit.toNanos(step), POLL.toNanos()), TimeUnit.NANOSECONDS)) {
+                changed.drainPermits();
+            }
+            return false;
+        }
+
+        private boolean hasFailed() {
+            long now = deadline.now();
+            failingSince = failed(rules).isEmpty() ? -1 : failingSince < 0 ? now : failingSince;
+            return failingSince >= 0 && now - failingSince >= FAILURE_GRACE.toNanos();
+        }
+    }
+
+    /// How many services the bundles have registered.
+    static long serviceCount(Collection<Bundle> bundles) {
+        long count = 0;
+        for (Bundle bundle : bundles) {
+            try {
+                ServiceReference<?>[] services = bundle.getRegisteredServices();
+                count += services == null ? 0 : services.length;
+            } catch (IllegalStateException e) {
+                // It was uninstalled meanwhile, and has none.
+            }
+        }
+        return count;
     }
 
     /// Also what counts only at the start, because later it cannot be told from a reconfiguration that is under way.
@@ -165,10 +198,10 @@ public final class Readiness {
         return String.join("; ", problems);
     }
 
-    private String probe(Collection<Bundle> bundles, DsRules rules, Duration timeout) throws InterruptedException {
+    private String probe(Collection<Bundle> bundles, DsRules rules, WorkDeadline deadline) throws InterruptedException {
         List<DsComponent> silent;
         try {
-            silent = runtime.probe(rules.toProbe(), timeout);
+            silent = runtime.probe(rules.toProbe(), () -> deadline.next(installed.startTimeout()));
         } catch (TimeoutException e) {
             return e.getMessage();
         }
@@ -189,7 +222,7 @@ public final class Readiness {
     }
 
     public boolean nodeStops() {
-        return context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING;
+        return installed.nodeStops();
     }
 
     /// What keeps the bundles from being ready now, or empty.
@@ -224,11 +257,11 @@ public final class Readiness {
     /// Has SCR activate again the DS components that failed.
     ///
     /// @return whether there were any
-    public boolean restartFailed(Collection<Bundle> bundles, Duration timeout)
+    public boolean restartFailed(Collection<Bundle> bundles)
             throws InterruptedException, TimeoutException {
         List<DsComponent> failed = failed(rules(bundles));
         for (DsComponent component : failed) {
-            runtime.restart(component, timeout);
+            runtime.restart(component, installed.startTimeout());
         }
         return !failed.isEmpty();
     }

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,9 +23,9 @@ import org.osgi.framework.wiring.BundleCapability;
 import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleRevision;
 
-/// Bundles that exceed the stop timeout. Each leaves the framework as soon as it has stopped. Until then the framework
-/// resolves no other singleton of its name: the successor waits for the grace period, and then runs beside it.
-/// Thread-safe.
+/// Stops bundles, and tracks those that exceed the stop timeout. Each of these leaves the framework as soon as it has
+/// stopped. Until then the framework resolves no other singleton of its name: the successor waits for the grace period,
+/// and then runs beside it. Thread-safe.
 final class SlowStops {
     private static final Logger LOG = System.getLogger(SlowStops.class.getName());
 
@@ -57,10 +59,52 @@ final class SlowStops {
         return all.containsKey(bundle.getBundleId());
     }
 
+    /// @param limit ends the wait even if the stop makes progress
+    /// @return what went wrong, or empty
+    String stop(Bundle bundle, WorkDeadline deadline, Duration limit) {
+        if (InstalledBundles.isFragment(bundle) || bundle.getState() == Bundle.UNINSTALLED) {
+            return "";
+        }
+        var task = new FutureTask<Void>(() -> {
+            bundle.stop(Bundle.STOP_TRANSIENT);
+            return null;
+        });
+        // Not interrupted when its time is over: that would end half-way what only takes longer.
+        Thread thread = Thread.ofPlatform()
+                .daemon()
+                .name("stop " + bundle.getSymbolicName())
+                .start(task);
+        long begun = System.nanoTime();
+        try {
+            boolean ended = deadline.of(thread)
+                    .counting(() -> Readiness.serviceCount(List.of(bundle)))
+                    .await(() -> "still stopping " + name(bundle), (step, unit) -> {
+                        Duration left = limit.minusNanos(System.nanoTime() - begun);
+                        Duration next = Duration.of(step, unit.toChronoUnit());
+                        return thread.join(left.compareTo(next) < 0 ? left : next) || left.compareTo(next) < 0;
+                    });
+            if (task.isDone()) {
+                task.get();
+                return "";
+            }
+            String problem = "it did not stop within " + InstalledBundles.seconds(ended ? limit : deadline.timeout());
+            LOG.log(Level.WARNING, name(bundle) + ": " + problem, deadline.stack(problem));
+            add(bundle, thread);
+            return problem + "; it is removed as soon as it has";
+        } catch (InterruptedException e) {
+            thread.interrupt();
+            Thread.currentThread().interrupt();
+            return "interrupted while it was stopped";
+        } catch (ExecutionException e) {
+            // The framework has stopped it all the same (OSGi Core 4.4.7).
+            return "its activator failed to stop: " + e.getCause();
+        }
+    }
+
     /// Nobody waits any more for this bundle to stop.
     ///
     /// @param stopping the thread that stops it
-    synchronized void add(Bundle bundle, Thread stopping) {
+    private synchronized void add(Bundle bundle, Thread stopping) {
         if (!hooked) {
             hooked = true;
             context.registerService(ResolverHookFactory.class, triggers -> new Beside(), null);

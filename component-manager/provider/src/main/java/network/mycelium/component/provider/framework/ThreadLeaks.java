@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import network.mycelium.support.deadline.LoadAdjustedClock;
 import network.mycelium.support.thread.Uninterruptible;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleReference;
@@ -22,7 +23,7 @@ import org.osgi.framework.wiring.BundleWiring;
 public final class ThreadLeaks {
     private static final Logger LOG = System.getLogger(ThreadLeaks.class.getName());
     /// Threads that were told to end have so long to do so, in nanoseconds, and are looked at so often.
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(2);
+    private static final long GRACE = TimeUnit.SECONDS.toNanos(2);
 
     private static final long PAUSE = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -66,8 +67,8 @@ public final class ThreadLeaks {
             staying.forEach(bundle -> packages.removeAll(packages(bundle)));
             found = look();
         }
-        long until = System.nanoTime() + PATIENCE;
-        while (!found.isEmpty() && System.nanoTime() < until) {
+        var clock = new LoadAdjustedClock();
+        while (!found.isEmpty() && clock.getAsLong() < GRACE) {
             LockSupport.parkNanos(this, PAUSE);
             found = look();
         }

@@ -115,9 +115,10 @@ public final class ControlSocket {
     }
 
     private void serve(SocketChannel client) {
-        try (client) {
+        try (client;
+                var output = new ShieldedOutput(Channels.newOutputStream(client))) {
             var in = new DataInputStream(new BufferedInputStream(Channels.newInputStream(client)));
-            var answer = new DataOutputStream(Channels.newOutputStream(client));
+            var answer = new DataOutputStream(output);
             int count = in.readInt();
             Path directory = Path.of("").toAbsolutePath();
             if (count == DIRECTORY) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -51,6 +52,7 @@ class ControlSocketTest {
                             case "echo" -> String.join(",", a.words());
                             case "read" -> "got " + a.firstLineOf("-");
                             case "variables" -> a.environment();
+                            case "interrupted" -> interrupted(out);
                             case "take" -> take(a);
                             default -> waits();
                         },
@@ -58,6 +60,7 @@ class ControlSocketTest {
                                 Command.of("echo", "", "", 0, 100),
                                 Command.of("read", "", "", 0, 0),
                                 Command.of("variables", "", "", 0, 0),
+                                Command.of("interrupted", "", "", 0, 0),
                                 Command.of("take", "", "", 0, 2),
                                 Command.of("wait", "", "", 0, 0)))
                 .allow(Access.READ_ONLY, "echo")
@@ -74,6 +77,12 @@ class ControlSocketTest {
         int key = a.input().read();
         String now = screen.isEmpty() ? "none" : screen.get() + " then " + sizes.take();
         throw new CommandException(7, "%d%n%s%s".formatted(key, now, a.words()));
+    }
+
+    private static Object interrupted(PrintStream out) {
+        Thread.currentThread().interrupt();
+        out.println("written");
+        return Thread.interrupted() ? "still interrupted" : "the interrupt was lost";
     }
 
     private Object waits() throws InterruptedException {
@@ -158,6 +167,13 @@ class ControlSocketTest {
         @Override
         public void close() throws IOException {
             channel.close();
+        }
+    }
+
+    @Test
+    void a_command_that_writes_while_it_is_interrupted_keeps_its_connection() throws Exception {
+        try (var client = new Client()) {
+            assertThat(client.say("test", "interrupted").until("exit 0")).contains("written", "still interrupted");
         }
     }
 
