@@ -29,7 +29,7 @@ public final class ProgressDeadline {
     private long seen;
     private long end;
 
-    /// @param progress a count that changes while the work goes on, such as bytes, log entries or CPU time
+    /// @param progress a count that changes while the work continues, such as bytes, log entries or CPU time
     /// @param nanos a clock, as [System#nanoTime]
     public ProgressDeadline(Duration timeout, LongSupplier progress, LongSupplier nanos) {
         this.timeout = timeout.toNanos();
