@@ -1,22 +1,27 @@
 package network.mycelium.testkit;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import network.mycelium.testkit.conditions.Condition;
+import network.mycelium.testkit.conditions.ProcessConditions;
 import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /// A node as a process of its own, started and spoken to by the `mycelium` script of the distribution.
 public final class NodeProcess implements AutoCloseable {
     /// The timeout for a process to start or exit on a heavily overloaded host.
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = TestNetwork.SOON.multipliedBy(2);
 
     /// What a command answered.
     public record Answer(int exit, String out, String err) {
@@ -31,8 +36,18 @@ public final class NodeProcess implements AutoCloseable {
     public final Path home;
     private final Process process;
     private final Path output;
+    private final boolean slow;
+    private final CompletableFuture<Void> cleanedUp;
 
-    private NodeProcess(Path home, Process process, Path output) {
+    private NodeProcess(Path home, Process process, Path output, boolean slow, ProcessConditions conditions) {
+        this.slow = slow;
+        this.cleanedUp = process.onExit().thenRun(() -> {
+            try {
+                conditions.close();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         this.home = home;
         this.process = process;
         this.output = output;
@@ -65,7 +80,16 @@ public final class NodeProcess implements AutoCloseable {
 
     /// @param prefix what the command line begins with
     public static NodeProcess launch(List<String> prefix, Path dist, Path home, String... options) throws IOException {
-        List<String> command = new ArrayList<>(prefix);
+        return launch(Condition.selected(), prefix, dist, home, options);
+    }
+
+    /// @param conditions of which those of a network are left to the host that the prefix names
+    public static NodeProcess launch(
+            Set<Condition> conditions, List<String> prefix, Path dist, Path home, String... options)
+            throws IOException {
+        var applied = new ProcessConditions(conditions);
+        List<String> command = new ArrayList<>(applied.prefix());
+        command.addAll(prefix);
         command.addAll(List.of(dist.resolve("mycelium").toString(), "up", "--no-shell"));
         command.addAll(List.of("--home", home.toString()));
         command.addAll(List.of(options));
@@ -74,14 +98,24 @@ public final class NodeProcess implements AutoCloseable {
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         NodeLogs.of(home, output);
-        return new NodeProcess(home, builder.start(), output);
+        return new NodeProcess(home, builder.start(), output, !conditions.isEmpty(), applied);
+    }
+
+    /// Waits for something on this node. Under a [Condition] it waits longer and polls less often, because each poll
+    /// takes CPU time from the node.
+    public ConditionFactory await(String what) {
+        return Awaitility.await(what)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(slow ? TestNetwork.SLOW_POLL : Duration.ofMillis(100))
+                .atMost(slow ? TestNetwork.SLOWLY : TestNetwork.SOON)
+                .ignoreExceptionsMatching(Patience::isNotThereYet);
     }
 
     public NodeProcess awaitReady() {
         Awaitility.await()
                 .ignoreNoExceptions()
                 .pollInterval(Duration.ofMillis(10))
-                .atMost(PATIENCE)
+                .atMost(slow ? TestNetwork.SLOWLY : PATIENCE)
                 .untilAsserted(() -> {
                     if (!process.isAlive()) {
                         throw new IllegalStateException("the node ended with " + process.exitValue() + ": " + output());
@@ -183,10 +217,7 @@ public final class NodeProcess implements AutoCloseable {
     @Deprecated
     public Answer patiently(String... words) {
         var answer = new AtomicReference<Answer>();
-        Awaitility.await()
-                .ignoreExceptionsMatching(Patience::isNotThereYet)
-                .pollDelay(Duration.ZERO)
-                .atMost(TestNetwork.SOON)
+        await(String.join(" ", words))
                 .untilAsserted(() -> answer.set(send(words).ok()));
         return answer.get();
     }
@@ -195,10 +226,7 @@ public final class NodeProcess implements AutoCloseable {
     /// none.
     public double metric(String name) {
         // A bundle that does not tell its metrics within a second is left out.
-        String all = Awaitility.await()
-                .ignoreExceptionsMatching(Patience::isNotThereYet)
-                .pollDelay(Duration.ZERO)
-                .atMost(TestNetwork.SOON)
+        String all = await("all metrics")
                 .until(() -> send("node", "metrics").ok().out(), told -> !told.contains("mycelium_metrics_missing"));
         return all.lines()
                 .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
@@ -258,7 +286,7 @@ public final class NodeProcess implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
-        process.destroyForcibly();
-        process.waitFor();
+        kill();
+        cleanedUp.join();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.NoSuchElementException;
 import java.util.regex.Pattern;
+import network.mycelium.testkit.conditions.Condition;
 import org.awaitility.Awaitility;
 import org.json.JSONException;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -22,6 +23,9 @@ public final class Patience implements BeforeAllCallback {
         // The death of an unrelated thread says nothing about a condition. The JVM prints it instead.
         Awaitility.doNotCatchUncaughtExceptionsByDefault();
         Awaitility.setDefaultTimeout(TestNetwork.SOON);
+        if (!Condition.selected().isEmpty()) {
+            Awaitility.setDefaultPollInterval(TestNetwork.SLOW_POLL);
+        }
     }
 
     /// Whether a failure can end by waiting: a socket or file cannot be reached, a node refuses a query, or a row or

@@ -1,7 +1,7 @@
 package network.mycelium.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,7 +21,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.awaitility.core.ConditionFactory;
+import network.mycelium.testkit.conditions.Condition;
+import network.mycelium.testkit.conditions.ProcessConditions;
+import network.mycelium.testkit.hosts.HomeHosts;
+import network.mycelium.testkit.hosts.Host;
+import network.mycelium.testkit.hosts.RouterLab;
 import org.awaitility.core.ConditionTimeoutException;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -28,8 +33,13 @@ import org.json.JSONObject;
 /// A network of real nodes, each a process, and what tests do with one: make it, publish for it, direct it, look
 /// at it.
 public final class TestNetwork implements AutoCloseable {
-    /// The timeout for quick events, long enough for a busy host that pauses at times.
-    public static final Duration SOON = Duration.ofSeconds(90);
+    /// How long a test waits for an event under a [Condition].
+    public static final Duration SLOWLY = Duration.ofMinutes(15);
+    /// How long a test waits for a quick event, on a busy host that pauses at times. With `-Dconditions` it is
+    /// [#SLOWLY].
+    public static final Duration SOON = Condition.selected().isEmpty() ? Duration.ofSeconds(90) : SLOWLY;
+
+    static final Duration SLOW_POLL = Duration.ofSeconds(1);
     /// Nodes that boot at the same time.
     private static final int MOST_AT_ONCE = 4;
 
@@ -38,14 +48,41 @@ public final class TestNetwork implements AutoCloseable {
     /// The lines of the settings file that each new node gets, by pid.
     private final Map<String, String> settings = new ConcurrentHashMap<>();
 
+    private volatile Set<Condition> conditions = Condition.selected();
+    /// Guarded by this; null until a node needs a host.
+    private HomeHosts homes;
+
     private String publisher;
 
     public TestNetwork(Path temp) {
         this.temp = temp;
-        set("network.mycelium.repository.peers", "settle.seconds = 1");
-        set("network.mycelium.component.director", "patience.seconds = 3");
-        // A bundle that starts slowly on a busy host does not hang.
-        set("network.mycelium.component", "start.timeout.millis = 60000");
+    }
+
+    /// Runs the nodes that boot from now on under these conditions, and under those of `-Dconditions`. The test is
+    /// skipped if this host cannot apply them.
+    public TestNetwork under(Condition... further) {
+        conditions = Condition.selected(further);
+        Optional<String> missing =
+                ProcessConditions.missing(conditions).or(() -> needsHosts() ? RouterLab.missing() : Optional.empty());
+        assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
+        return this;
+    }
+
+    public Set<Condition> conditions() {
+        return Set.copyOf(conditions);
+    }
+
+    private boolean needsHosts() {
+        return conditions.stream().anyMatch(Condition::isOfNetwork);
+    }
+
+    /// The host of the node with this name under `home`, `thin` or `v6`, as [HomeHosts] places it. The node's ports are
+    /// reached from there, and not on the test's loopback.
+    public synchronized Host host(String name) throws IOException {
+        if (homes == null) {
+            homes = new HomeHosts(temp, conditions);
+        }
+        return homes.host(name);
     }
 
     /// Adds a setting, such as `dead.seconds = 4`, for each [#node] that has no file for that pid yet.
@@ -54,17 +91,15 @@ public final class TestNetwork implements AutoCloseable {
         return this;
     }
 
-    /// Makes nodes that boot from now on declare a member dead after 4 s and pass on a fencing lease after 9 s.
+    /// Makes nodes that boot from now on declare a member dead after 4 s, move its replicas after 3 s, and pass on a
+    /// fencing lease after 9 s.
     /// Heartbeats stay as they are, so a busy node is not suspected sooner. A node that is paused for 4.5 s may
     /// lose its lease: do not use this where a test asserts that a lease is kept.
     public TestNetwork withShortTimeouts() {
         return set("network.mycelium.membership", "dead.seconds = 4")
+                .set("network.mycelium.component.director", "patience.seconds = 3")
+                .set("network.mycelium.repository.peers", "settle.seconds = 1")
                 .set("network.mycelium.fencing", "term.seconds = 9");
-    }
-
-    /// Independent of [network.mycelium.testkit.Patience], because the benchmarks run without JUnit.
-    private static ConditionFactory soon(String what) {
-        return await(what).pollDelay(Duration.ZERO).atMost(SOON).ignoreExceptionsMatching(Patience::isNotThereYet);
     }
 
     @Override
@@ -72,20 +107,31 @@ public final class TestNetwork implements AutoCloseable {
         for (NodeProcess node : nodes) {
             node.close();
         }
+        synchronized (this) {
+            if (homes != null) {
+                homes.close();
+                homes = null;
+            }
+        }
     }
 
     /// Boots a node, or boots it again.
     public NodeProcess node(String name) throws Exception {
-        return node(name, List.of());
+        return node(name, needsHosts() ? host(name).prefix() : List.of());
     }
 
     /// The same by a command line that begins with a prefix, such as that of a host.
     public NodeProcess node(String name, List<String> prefix) throws Exception {
+        return node(name, prefix, NodeProcess.dist());
+    }
+
+    /// The same from another distribution, such as an installed one.
+    public NodeProcess node(String name, List<String> prefix, Path dist) throws Exception {
         Path home = temp.resolve(name);
         for (Map.Entry<String, String> file : settings.entrySet()) {
             configure(home, file.getKey(), file.getValue());
         }
-        return add(NodeProcess.startBy(prefix, home));
+        return add(NodeProcess.launch(conditions, prefix, dist, home).awaitReady());
     }
 
     private static void configure(Path home, String pid, String lines) throws IOException {
@@ -101,7 +147,7 @@ public final class TestNetwork implements AutoCloseable {
         nodes.add(node);
         // The commands come when the node is on the network.
         try {
-            soon("the node on the network")
+            node.await("the node on the network")
                     .untilAsserted(() -> node.send("network", "members").ok());
         } catch (ConditionTimeoutException e) {
             throw new AssertionError("%s is not on the network. %s".formatted(node.home, node.dumpThreads()), e);
@@ -152,7 +198,7 @@ public final class TestNetwork implements AutoCloseable {
         for (int i = 1; i < all.size() && said.contains("network charter sign"); i++) {
             String hash = said.replaceAll("(?s).*network charter sign ([0-9a-f]+).*", "$1");
             NodeProcess next = all.get(i);
-            await().atMost(SOON)
+            next.await("the charter to sign")
                     .until(() ->
                             next.send("network", "charter", "log").ok().out().contains(hash));
             said = next.send("network", "charter", "sign", hash).ok().out();
@@ -161,7 +207,7 @@ public final class TestNetwork implements AutoCloseable {
         assertThat(said).containsAnyOf("is in effect", "holds now");
         String hash = said.replaceAll("(?s).*Charter \\d+ \\(([0-9a-f]+)\\).*", "$1");
         for (NodeProcess node : all) {
-            await().atMost(SOON)
+            node.await("the charter in effect")
                     .until(() -> node.send("network", "charter").ok().out().contains(hash));
         }
     }
@@ -178,7 +224,7 @@ public final class TestNetwork implements AutoCloseable {
         node.send("network", "join", ticket, "--name", name).ok();
         // By peer id: a recovered member keeps its old name.
         String peer = peer(node);
-        soon(name + " alive")
+        inviter.await(name + " alive")
                 .untilAsserted(() -> assertThat(rows(inviter, "network", "nodes"))
                         .anyMatch(row -> row.getString("peer").equals(peer) && row.getBoolean("alive")));
         return node;
@@ -193,6 +239,10 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Boots some that belong to no network yet, in less time than one after the other.
     public List<NodeProcess> nodes(String... names) throws Exception {
+        if (needsHosts() && names.length > 0) {
+            // The first host is the reachable one.
+            host(names[0]);
+        }
         return boot(Stream.of(names)
                 .map(name -> (Callable<NodeProcess>) () -> node(name))
                 .toList());
@@ -263,21 +313,21 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Waits until a node sees the member of that name alive.
     public static void awaitAlive(NodeProcess node, String member) {
-        soon(member + " alive")
+        node.await(member + " alive")
                 .untilAsserted(() -> assertThat(rows(node, "network", "nodes"))
                         .anyMatch(row -> row.getString("node").equals(member) && row.getBoolean("alive")));
     }
 
     /// Waits until an index on this node lists a component that another node has published.
     public static void awaitOffered(NodeProcess node, String component) {
-        soon(component + " in an index")
+        node.await(component + " in an index")
                 .untilAsserted(() -> assertThat(rows(node, "repo", "search", component))
                         .anyMatch(row -> row.getString("component").equals(component)));
     }
 
     /// Waits until a component runs on a node, as after a directive.
     public static void awaitActive(NodeProcess node, String component) {
-        soon(component + " active")
+        node.await(component + " active")
                 .untilAsserted(() -> assertThat(rows(node, "component", "list"))
                         .anyMatch(row -> row.getString("name").equals(component)
                                 && row.getString("state").equals("ACTIVE")));
@@ -285,7 +335,7 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Waits until the primary spore (the Raft group) has a leader and that many voters, as this node sees it.
     public static void awaitVoters(NodeProcess node, int count) {
-        soon(count + " voters")
+        node.await(count + " voters")
                 .untilAsserted(() -> assertThat(rows(node, "spore", "members"))
                         .extracting(row -> row.getString("role"))
                         .filteredOn(role -> !role.equals("learns"))
@@ -316,7 +366,8 @@ public final class TestNetwork implements AutoCloseable {
 
     public static void awaitVersion(List<NodeProcess> all, String... versions) {
         for (NodeProcess node : all) {
-            await().atMost(SOON).untilAsserted(() -> assertThat(versions(node)).containsExactly(versions));
+            node.await("the versions of weather")
+                    .untilAsserted(() -> assertThat(versions(node)).containsExactly(versions));
         }
     }
 
@@ -331,7 +382,7 @@ public final class TestNetwork implements AutoCloseable {
 
     /// Where a node listens on loopback, once it does.
     public static String address(NodeProcess node) {
-        return soon("an address on loopback")
+        return node.await("an address on loopback")
                 .until(
                         () -> node.send("p2p", "addresses")
                                 .ok()

@@ -1,9 +1,7 @@
 package network.mycelium.testkit.hosts;
 
-import static network.mycelium.testkit.TestNetwork.SOON;
 import static network.mycelium.testkit.TestNetwork.rows;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,7 +20,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
-import network.mycelium.testkit.Patience;
 import network.mycelium.testkit.TestNetwork;
 import org.json.JSONArray;
 import org.json.JSONObject;
@@ -50,6 +47,9 @@ public final class ContainerNetwork implements AutoCloseable {
         laboratory = new Laboratory(temp, size);
         this.network = network;
         try {
+            for (Host host : laboratory.hosts()) {
+                host.under(network.conditions());
+            }
             setting(temp.resolve("node0"), "registry.port = " + REGISTRY);
             List<Callable<NodeProcess>> boots = new ArrayList<>();
             for (int i = 0; i < size; i++) {
@@ -58,7 +58,7 @@ public final class ContainerNetwork implements AutoCloseable {
             }
             nodes.addAll(network.found(TestNetwork.boot(boots)));
             for (NodeProcess node : nodes) {
-                await().atMost(SOON)
+                node.await("all members")
                         .until(() -> rows(node, "network", "members").size() == size);
             }
         } catch (Exception | AssertionError e) {
@@ -171,7 +171,8 @@ public final class ContainerNetwork implements AutoCloseable {
         for (int i = 0; i < nodes.size(); i++) {
             int host = i;
             if (nodes.get(i).isAlive()) {
-                await().atMost(SOON)
+                nodes.get(i)
+                        .await("the end of " + name)
                         .untilAsserted(() -> assertThat(containers(name, host)).isEmpty());
             }
         }
@@ -206,8 +207,8 @@ public final class ContainerNetwork implements AutoCloseable {
     /// Waits until a service answers on the founder's host. Hosts whose nodes have nothing to do with containers do not
     /// know the addresses of services.
     public void awaitAnswer(InetSocketAddress server, String path) {
-        await().atMost(SOON)
-                .ignoreExceptionsMatching(Patience::isNotThereYet)
+        nodes.getFirst()
+                .await("a response of " + server)
                 .untilAsserted(() -> assertThat(ask(0, server, path)).isNotEmpty());
     }
 

@@ -1,11 +1,13 @@
 package network.mycelium.testkit.hosts;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import network.mycelium.testkit.conditions.Condition;
 
 /// One host of a [Laboratory] or a [RouterLab].
 public final class Host {
@@ -20,10 +22,20 @@ public final class Host {
             done
             """;
 
+    /// Linux's default congestion control, which fills a router's queue. The real host may use another.
+    private static final String CUBIC = """
+            for family in -4 -6; do
+              ip $family route show proto kernel dev eth0 | sed 's/ linkdown//' \
+                | while read -r route; do ip $family route replace $route dev eth0 congctl cubic; done
+            done
+            """;
+
     private final int number;
-    private final String address;
     private final Namespaces own;
     private final Namespaces cable;
+    private volatile String address;
+    private volatile Optional<SlowLink> link = Optional.empty();
+    private volatile Optional<Host> router = Optional.empty();
 
     Host(int number, String address, Namespaces own, Namespaces cable) {
         this.address = address;
@@ -34,6 +46,49 @@ public final class Host {
 
     Namespaces namespaces() {
         return own;
+    }
+
+    /// Applies the conditions of a network to its own cable: the slow link of [Condition#HOME] or [Condition#THIN],
+    /// without a NAT, and [Condition#V6]. A link that is slow already stays as it is.
+    public Host under(Set<Condition> conditions) throws IOException {
+        boolean thin = conditions.contains(Condition.THIN);
+        if (link.isEmpty() && (thin || conditions.contains(Condition.HOME))) {
+            run("ip", "link", "set", "eth0", "mtu", Integer.toString(SlowLink.MTU));
+            link = Optional.of(new SlowLink(cable, "p" + number, thin ? 1_000_000 : 5_000_000));
+        }
+        if (conditions.contains(Condition.V6)) {
+            address = "fd77::" + (number + 1);
+            run("sh", "-ec", "ip -4 addr flush dev eth0; ip addr replace %s/64 dev eth0 nodad".formatted(address));
+        }
+        if (link.isPresent()) {
+            run("sh", "-ec", CUBIC);
+        }
+        return this;
+    }
+
+    void placeBehind(Host device) {
+        router = Optional.of(device);
+    }
+
+    /// The bytes that have crossed its slow uplink, or that of its router, with all headers.
+    ///
+    /// @throws IllegalStateException if it has none
+    public long uploaded() {
+        return link.map(SlowLink::uploaded)
+                .or(() -> router.map(Host::uploaded))
+                .orElseThrow(() -> new IllegalStateException(address + " has no slow link"));
+    }
+
+    /// Stops the threads of its slow link.
+    void closeLink() {
+        try {
+            if (link.isPresent()) {
+                link.get().close();
+                link = Optional.empty();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Its address, by which the other hosts reach it.
@@ -78,25 +133,13 @@ public final class Host {
 
     /// A thread whose sockets are on this host. Only its own: virtual threads and pools that it uses are not there.
     public Thread thread(Runnable task) {
-        return Thread.ofPlatform().name("host" + number).unstarted(() -> {
-            ForeignNetwork.enter(own.pid());
-            task.run();
-        });
+        return own.thread(task);
     }
 
     /// Does something whose sockets are on this host, and waits for it.
     ///
     /// @throws IOException also for whatever else the task threw
     public <T> T call(Callable<T> task) throws IOException {
-        var future = new FutureTask<>(task);
-        thread(future).start();
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause().toString(), e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
+        return own.call(task);
     }
 }

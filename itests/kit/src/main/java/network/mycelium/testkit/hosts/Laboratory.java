@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.testkit.conditions.Condition;
 
 /// Hosts on one switch, each with a network, mounts and `/run/netns` of its own, so that nodes on them may add bridges,
 /// routes and mounts. Nothing is added to the machine's own network, not even the switch. Takes root, iproute2 and
@@ -41,7 +42,7 @@ public final class Laboratory implements AutoCloseable {
         }
     }
 
-    /// Connects one more host.
+    /// Connects one more host, under the [selected conditions][Condition#selected].
     public Host add() throws IOException {
         int number = hosts.size();
         Namespaces own = Namespaces.begin("true");
@@ -57,7 +58,7 @@ public final class Laboratory implements AutoCloseable {
                 "-ec",
                 "ip addr add %s/24 dev eth0; ip link set eth0 up; ip route add 224.0.0.0/4 dev eth0"
                         .formatted(host.address()));
-        return host;
+        return host.under(Condition.selected());
     }
 
     public Host host(int number) {
@@ -75,6 +76,7 @@ public final class Laboratory implements AutoCloseable {
                 new ArrayList<Namespaces>(hosts.stream().map(Host::namespaces).toList());
         ours.add(cable);
         Inhabitants.end(folder, ours);
+        hosts.forEach(Host::closeLink);
         for (Namespaces one : ours) {
             one.close();
         }

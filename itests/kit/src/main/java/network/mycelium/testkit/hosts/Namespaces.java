@@ -6,6 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /// A network and mounts apart from the machine's, held by a process that ends when its standard input does: with this
@@ -98,6 +101,28 @@ final class Namespaces implements AutoCloseable {
             throw new IOException("interrupted: " + String.join(" ", words), e);
         }
         return output;
+    }
+
+    /// A thread whose sockets are within.
+    Thread thread(Runnable task) {
+        return Thread.ofPlatform().name("host-" + pid()).unstarted(() -> {
+            ForeignNetwork.enter(pid());
+            task.run();
+        });
+    }
+
+    /// @throws IOException also for whatever else the task threw
+    <T> T call(Callable<T> task) throws IOException {
+        var future = new FutureTask<>(task);
+        thread(future).start();
+        try {
+            return future.get();
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause().toString(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
     }
 
     @Override

@@ -3,7 +3,10 @@ package network.mycelium.testkit.hosts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import network.mycelium.testkit.conditions.Condition;
 
 /// A home router in a [RouterLab]: Linux with nftables. Its uplink is `eth0`, and its LAN is the bridge `lan`. It has
 /// no
@@ -21,6 +24,7 @@ public final class Router {
                 type filter hook forward priority filter; policy drop;
                 %s
                 ct state invalid drop
+                tcp flags syn tcp option maxseg size set rt mtu
                 oifname eth0 meta l4proto { tcp, udp } update @cone { th sport : ip saddr }
                 iifname lan accept
                 ct state { established, related } accept
@@ -58,7 +62,23 @@ public final class Router {
 
     /// Adds a host to the LAN.
     public Host host() throws IOException {
-        return lan.plug();
+        Host host = lan.plug();
+        host.placeBehind(device);
+        return host;
+    }
+
+    /// Gives the router the uplink and the mapping timeout of [Condition#HOME] or [Condition#THIN]. Other conditions
+    /// do not concern a router.
+    public Router under(Condition... conditions) throws IOException {
+        return under(Set.of(conditions));
+    }
+
+    /// @see #under(Condition...)
+    public Router under(Set<Condition> conditions) throws IOException {
+        var line = new HashSet<>(conditions);
+        line.retainAll(Set.of(Condition.HOME, Condition.THIN));
+        device.under(line);
+        return line.isEmpty() ? this : mappingTimeout(Duration.ofSeconds(30));
     }
 
     /// Adds a second router to the LAN, for double NAT.

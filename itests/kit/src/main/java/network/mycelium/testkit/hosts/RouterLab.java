@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.testkit.conditions.Condition;
 
 /// A closed internet of public hosts and home routers, each in network and mount namespaces of its own. Requires root,
 /// iproute2, util-linux, nftables and conntrack.
@@ -15,6 +16,7 @@ import java.util.Optional;
 public final class RouterLab implements AutoCloseable {
     private final Path directory;
     private final List<Namespaces> all = new ArrayList<>();
+    private final List<Host> hosts = new ArrayList<>();
     private final Segment internet;
     private int homes;
 
@@ -40,12 +42,12 @@ public final class RouterLab implements AutoCloseable {
 
     /// Adds a router with a public address. Its LAN is `192.168.N.0/24`, with another `N` for each router.
     public Router router(Nat nat) throws IOException {
-        return internet.router(nat);
+        return internet.router(nat).under(Condition.selected());
     }
 
     /// Adds a router whose LAN is a given /24 network, such as `192.168.1`. Several homes may use the same one.
     public Router router(Nat nat, String lan) throws IOException {
-        return internet.router(nat, lan);
+        return internet.router(nat, lan).under(Condition.selected());
     }
 
     private Namespaces namespaces(String setup) throws IOException {
@@ -58,6 +60,7 @@ public final class RouterLab implements AutoCloseable {
     @Override
     public void close() {
         Inhabitants.end(directory, all);
+        hosts.forEach(Host::closeLink);
         all.forEach(Namespaces::close);
     }
 
@@ -73,7 +76,8 @@ public final class RouterLab implements AutoCloseable {
             gateway.run(
                     "sh",
                     "-ec",
-                    "ip link add lan type bridge; ip addr add %s/24 dev lan; ip link set lan up".formatted(gateway()));
+                    "ip link add lan address 02:00:00:00:00:fe type bridge; ip addr add %s/24 dev lan; ip link set lan up"
+                            .formatted(gateway()));
         }
 
         String gateway() {
@@ -93,6 +97,7 @@ public final class RouterLab implements AutoCloseable {
                     "ip link add p%1$d type veth peer name eth0 netns %2$d; ip link set p%1$d master lan up"
                             .formatted(used, own.pid()));
             var host = new Host(used, address, own, gateway);
+            hosts.add(host);
             assign(host, address);
             return host;
         }
@@ -101,7 +106,7 @@ public final class RouterLab implements AutoCloseable {
             host.run(
                     "sh",
                     "-ec",
-                    "ip -4 addr flush dev eth0; ip addr add %s/24 dev eth0; ip link set eth0 up; ip route replace default via %s"
+                    "ip -4 addr flush dev eth0; ip addr add %s/24 dev eth0; ip link set eth0 up; ip route replace default via %s congctl cubic"
                             .formatted(address, gateway()));
         }
 
