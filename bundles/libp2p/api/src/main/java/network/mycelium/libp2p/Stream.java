@@ -12,7 +12,7 @@ import org.osgi.annotation.versioning.ProviderType;
 /// reads slowly blocks the writer on this side, and a reader that does not read holds at most one window of memory.
 ///
 /// Every call may fail with [Libp2pException] of kind RESET or CLOSED, and with [java.net.SocketTimeoutException]
-/// when it took longer than [#timeout(Duration)].
+/// when it made no progress within [#timeout(Duration)].
 @ProviderType
 public interface Stream extends AutoCloseable {
     /// The protocol that both sides agreed on.
@@ -43,7 +43,8 @@ public interface Stream extends AutoCloseable {
     /// Gives up at once; the other side sees an error.
     void reset();
 
-    /// How long any one read or write may wait from now on; zero means for ever, which is the default.
+    /// How long any one read or write may wait without progress from now on; zero means for ever, which is the default.
+    /// The measured round trip and a pause of this node extend it, to twice its length at most.
     void timeout(Duration limit);
 
     /// Sets the priority of later writes; it is [TrafficClass#DEFAULT] at first. The stream's bytes stay in order.

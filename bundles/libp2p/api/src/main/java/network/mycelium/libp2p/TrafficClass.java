@@ -5,6 +5,7 @@ package network.mycelium.libp2p;
 /// @since 1.6
 public enum TrafficClass {
     /// Small messages whose delay looks like a failure: heartbeats, votes, leases and reports. They leave first.
+    /// A write of more than 16 KiB counts as [#DEFAULT].
     CONTROL,
     /// Services and commands.
     DEFAULT,

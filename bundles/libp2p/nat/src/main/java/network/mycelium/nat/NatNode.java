@@ -47,8 +47,6 @@ final class NatNode implements ConnectionListener, AutoCloseable {
     /// With fewer connections than this, a member connects to every other one.
     private static final int FULL_MESH = 12;
 
-    private static final Duration DIAL = Duration.ofSeconds(5);
-
     private final Host host;
     private final Members members;
     private final Tasks tasks = new Tasks();
@@ -212,7 +210,7 @@ final class NatNode implements ConnectionListener, AutoCloseable {
         }
         circuits.forEach((peer, address) -> {
             if (!knownCircuits.contains(address) && host.connection(peer).isEmpty()) {
-                tasks.start("first-dial", peer, () -> host.dial(peer, address, DialMode.NEW_PORT, DIAL));
+                tasks.start("first-dial", peer, () -> host.dial(peer, address, DialMode.NEW_PORT, RelayServer.TIMEOUT));
             }
         });
         knownCircuits = Set.copyOf(circuits.values());

@@ -280,7 +280,8 @@ class DsReadinessTest {
         assertThat(awaited(
                         started(foreign(parts).add("Import-Package", optional).needs("java.lang.Readable"))))
                 .contains("plugin waits for service");
-        assertThat(bench.readiness.await(started(foreign(parts)), new WorkDeadline(SOON))).contains("NoClassDefFoundError");
+        assertThat(bench.readiness.await(started(foreign(parts)), new WorkDeadline(SOON)))
+                .contains("NoClassDefFoundError");
         assertThat(awaited(started(own("1.0.0", parts)))).contains("plugin waits for service");
     }
 

@@ -79,7 +79,8 @@ class ReadinessTest {
         System.clearProperty("test.stops");
         started(TestBundle.named("slow", "1.0.0").activator(Activators.StopsLate.class));
         Bundle lacking = started(TestBundle.component("a", "1.0.0").offers(RUNNABLE));
-        var waiting = new FutureTask<>(() -> bench.readiness.await(List.of(lacking), new WorkDeadline(Duration.ofMinutes(1))));
+        var waiting = new FutureTask<>(
+                () -> bench.readiness.await(List.of(lacking), new WorkDeadline(Duration.ofMinutes(1))));
         Thread.ofVirtual().start(waiting);
         bench.framework.stop();
         try {
@@ -186,8 +187,10 @@ class ReadinessTest {
             late.getBundleContext().registerService(Runnable.class, () -> {}, null);
         });
         waiting.await();
-        assertThat(bench.readiness.await(List.of(late), new WorkDeadline(Duration.ofSeconds(10)))).isEmpty();
+        assertThat(bench.readiness.await(List.of(late), new WorkDeadline(Duration.ofSeconds(10))))
+                .isEmpty();
         Bundle never = started(TestBundle.component("b", "1.0.0").offers(RUNNABLE));
-        assertThat(bench.readiness.await(List.of(never), new WorkDeadline(Duration.ofMillis(50)))).contains("b 1.0.0");
+        assertThat(bench.readiness.await(List.of(never), new WorkDeadline(Duration.ofMillis(50))))
+                .contains("b 1.0.0");
     }
 }

@@ -15,7 +15,7 @@ import org.osgi.service.metatype.annotations.Option;
     String[] bootstrap() default {};
 
     @AttributeDefinition(description = "TCP addresses on which IPFS nodes reach this node (format: multiaddr)")
-    String[] listen() default {"/ip4/0.0.0.0/tcp/4001"};
+    String[] listen() default {"/ip4/0.0.0.0/tcp/4001", "/ip6/::/tcp/4001"};
 
     @AttributeDefinition(
             description = "Additional addresses to announce, such as a forwarded port of a router (format: multiaddr)")

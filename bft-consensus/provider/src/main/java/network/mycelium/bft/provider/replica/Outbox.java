@@ -11,6 +11,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.support.rate.Backoff;
 
 /// What waits to be sent to one peer, on a stream that is open while there is something to say. Nobody waits for a slow
@@ -80,7 +81,7 @@ public final class Outbox implements AutoCloseable {
         int retries = 0;
         try {
             for (byte[] turn = next(); turn != null; turn = next()) {
-                try (Stream stream = host.open(peer, protocol)) {
+                try (Stream stream = host.open(peer, protocol).trafficClass(TrafficClass.CONTROL)) {
                     for (; turn != null; turn = next()) {
                         stream.write(turn, 0, turn.length);
                         retries = 0;

@@ -2,6 +2,7 @@ package network.mycelium.libp2p.mdns;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.MulticastSocket;
@@ -9,9 +10,11 @@ import java.net.NetworkInterface;
 import java.net.StandardSocketOptions;
 import java.util.Arrays;
 
-/// One interface's membership in the group of multicast DNS (RFC 6762). IPv4: its answers tell of IPv6 addresses too.
+/// One interface's membership in the group of multicast DNS (RFC 6762): that of IPv4, whose answers tell of IPv6
+/// addresses too, or that of IPv6 on an interface without IPv4.
 final class MdnsSocket implements AutoCloseable {
-    private static final byte[] GROUP = {(byte) 224, 0, 0, (byte) 251};
+    private static final InetAddress GROUP4 = InetAddress.ofLiteral("224.0.0.251");
+    private static final InetAddress GROUP6 = InetAddress.ofLiteral("ff02::fb");
     /// What stays on the link, by RFC 6762, 11.
     private static final int HOPS = 255;
 
@@ -21,7 +24,8 @@ final class MdnsSocket implements AutoCloseable {
 
     MdnsSocket(NetworkInterface network, int port) throws IOException {
         this.network = network;
-        this.group = new InetSocketAddress(InetAddress.getByAddress(GROUP), port);
+        boolean ipv4 = network.inetAddresses().anyMatch(Inet4Address.class::isInstance);
+        this.group = new InetSocketAddress(ipv4 ? GROUP4 : GROUP6, port);
         this.socket = new MulticastSocket(null);
         try {
             socket.setReuseAddress(true);

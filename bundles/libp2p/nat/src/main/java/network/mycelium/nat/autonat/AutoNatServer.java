@@ -35,7 +35,7 @@ public final class AutoNatServer implements ProtocolHandler {
     static final int BURST_OF_PEER = 12;
 
     private static final Logger LOG = System.getLogger(AutoNatServer.class.getName());
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration DIAL = Duration.ofSeconds(4);
     private static final int MIN_DIAL_DATA = 30_000;
     private static final int MAX_DIAL_DATA = 100_000;

@@ -178,6 +178,8 @@ public final class Reachability implements AutoCloseable {
     private static List<Multiaddr> candidates(Connection server, List<Multiaddr> own, List<Multiaddr> seen) {
         List<Multiaddr> tcp = own.stream()
                 .filter(address -> address.isTcp() && Addresses.ip(address).isPresent())
+                // A dial-back over IPv6 says nothing about the router of an IPv4 connection.
+                .filter(address -> Addresses.isIpv6(address) == Addresses.isIpv6(server.local()))
                 .toList();
         List<Multiaddr> local = tcp.stream()
                 .filter(address -> Addresses.sameHost(address, server.local()))

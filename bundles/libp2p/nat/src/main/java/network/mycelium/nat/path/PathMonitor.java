@@ -18,6 +18,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.nat.peer.Addresses;
 import network.mycelium.nat.peer.Hosts;
 import network.mycelium.nat.peer.Tasks;
@@ -41,7 +42,7 @@ public final class PathMonitor {
     private static final int FAST_IDLE = 500;
 
     private static final int SLOW_IDLE = 3000;
-    /// How long a ping is unanswered before another path is used.
+    /// How long a ping is unanswered, beyond two round trips, before another path is used.
     private static final int STALLED = 1000;
     /// The same for the side with the higher peer id, so that both do not dial at once.
     private static final int STALLED_LATER = 1750;
@@ -68,6 +69,12 @@ public final class PathMonitor {
         private int unanswered = -1;
         /// The same, since the last progress in sending.
         private int stuck;
+        /// The part of a ping's time that the path explains.
+        private int expected;
+
+        private int overdue() {
+            return unanswered - expected;
+        }
     }
 
     private final Host host;
@@ -141,6 +148,8 @@ public final class PathMonitor {
         watch.silent = heard ? 0 : watch.silent + elapsed;
         if (heard) {
             watch.unanswered = -1;
+            long roundTrip = connection.roundTrip().map(Duration::toMillis).orElse(0L);
+            watch.expected = Math.clamp(2 * roundTrip, 0, DEAD / 3);
         } else if (watch.unanswered >= 0) {
             watch.unanswered += elapsed;
             watch.stuck += elapsed;
@@ -159,7 +168,7 @@ public final class PathMonitor {
 
     /// The response counts by the connection's bytes.
     private static void ping(Connection connection) throws IOException {
-        try (Stream stream = connection.open(PING)) {
+        try (Stream stream = connection.open(PING).trafficClass(TrafficClass.CONTROL)) {
             stream.timeout(Duration.ofMillis(DEAD));
             stream.write(new byte[PING_SIZE], 0, PING_SIZE);
             stream.input().readNBytes(PING_SIZE);
@@ -193,7 +202,7 @@ public final class PathMonitor {
 
     private int stall(Connection connection, Map<PeerId, List<Connection>> byPeer) {
         Watch watch = watches.get(connection);
-        return Math.max(watch == null ? 0 : Math.min(watch.unanswered, watch.stuck), relayStall(connection, byPeer));
+        return Math.max(watch == null ? 0 : Math.min(watch.overdue(), watch.stuck), relayStall(connection, byPeer));
     }
 
     /// How long the relay of a connection has not answered; 0 for a direct connection.
@@ -201,7 +210,7 @@ public final class PathMonitor {
         return Addresses.relay(connection.remote()).map(byPeer::get).orElse(List.of()).stream()
                 .filter(toRelay -> !toRelay.relayed())
                 .map(watches::get)
-                .mapToInt(watch -> watch == null ? 0 : watch.unanswered)
+                .mapToInt(watch -> watch == null ? 0 : watch.overdue())
                 .min()
                 .orElse(0);
     }
@@ -237,7 +246,7 @@ public final class PathMonitor {
         }
         paths.forEach((through, address) -> tasks.start("failover", List.of(peer, through), () -> {
             try {
-                host.dial(peer, address, DialMode.NEW_PORT, DIAL);
+                host.dial(peer, address, DialMode.NEW_PORT, address.isRelayed() ? RelayServer.TIMEOUT : DIAL);
             } finally {
                 // Spaces the attempts, and lets the next pass see the new connection.
                 Thread.sleep(STALLED);

@@ -55,10 +55,23 @@ public final class Addresses {
     }
 
     /// The addresses without a relay that reach farthest: the public ones, else the private ones, else loopback.
+    /// A public IPv6 address does not displace a private IPv4 one, because a peer may have no IPv6.
     public static List<Multiaddr> widest(List<Multiaddr> addresses) {
         List<Multiaddr> direct = addresses.stream().filter(a -> !a.isRelayed()).toList();
         int best = direct.stream().mapToInt(Addresses::scope).max().orElse(0);
-        return direct.stream().filter(a -> scope(a) == best).distinct().toList();
+        int bestOther = direct.stream()
+                .filter(a -> !isIpv6(a))
+                .mapToInt(Addresses::scope)
+                .max()
+                .orElse(0);
+        return direct.stream()
+                .filter(a -> scope(a) == (isIpv6(a) || bestOther == 0 ? best : bestOther))
+                .distinct()
+                .toList();
+    }
+
+    public static boolean isIpv6(Multiaddr address) {
+        return address.parts().getFirst().protocol() == Protocol.IP6;
     }
 
     private static int scope(Multiaddr address) {

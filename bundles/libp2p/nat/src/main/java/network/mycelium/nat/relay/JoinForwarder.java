@@ -21,7 +21,7 @@ import network.mycelium.support.rate.TokenBucket;
 import network.mycelium.support.rate.TokenBuckets;
 
 /// Forwards the holder of a ticket to the ticket's issuer. The callers are strangers, so they have limits of their own
-/// and use nothing of the members' limits. The host closes their connections after 10 seconds. Thread-safe.
+/// and use nothing of the members' limits. The host closes their connections after 30 seconds. Thread-safe.
 public final class JoinForwarder implements ProtocolHandler {
     static final int MAX_CIRCUITS = 16;
     static final int MAX_CIRCUITS_OF_PASS = 8;

@@ -32,7 +32,7 @@ import network.mycelium.nat.relay.RelayMessage.Status;
 /// Serves the hop protocol. The host admits only members, so each caller is one. Thread-safe.
 public final class RelayServer implements ProtocolHandler {
     public static final String HOP = "/libp2p/circuit/relay/0.2.0/hop";
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    public static final Duration TIMEOUT = Duration.ofSeconds(20);
     static final Duration RESERVATION = Duration.ofHours(1);
 
     private static final Logger LOG = System.getLogger(RelayServer.class.getName());

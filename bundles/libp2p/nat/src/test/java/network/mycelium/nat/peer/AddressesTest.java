@@ -16,6 +16,15 @@ class AddressesTest {
     }
 
     @Test
+    void a_public_ipv6_address_does_not_displace_a_private_ipv4_one() {
+        Multiaddr lan = Multiaddr.parse("/ip4/192.168.1.2/tcp/1");
+        Multiaddr global = Multiaddr.parse("/ip6/2001:db8::1/tcp/1");
+        Multiaddr loopback = Multiaddr.parse("/ip4/127.0.0.1/tcp/1");
+        assertThat(Addresses.widest(List.of(loopback, lan, global))).containsExactly(lan, global);
+        assertThat(Addresses.widest(List.of(loopback, global))).containsExactly(global);
+    }
+
+    @Test
     void private_shared_and_local_ranges_are_not_public() {
         assertThat(tcp(
                         "/ip4/10.0.0.1",

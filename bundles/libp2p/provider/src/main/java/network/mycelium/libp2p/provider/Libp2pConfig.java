@@ -3,13 +3,12 @@ package network.mycelium.libp2p.provider;
 import org.osgi.service.metatype.annotations.AttributeDefinition;
 import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
-/// The settings of `network.mycelium.libp2p`. What is listened at and announced changes at run time, and connections
-/// stay; the
-/// others hold from the node's next start on.
+/// The settings of `network.mycelium.libp2p`. Addresses and the upload limit change at run time, and connections stay;
+/// the others apply from the node's next start on.
 @ObjectClassDefinition(name = "libp2p")
 @interface Libp2pConfig {
     @AttributeDefinition(description = "Addresses to listen on; port 0 takes any free one" + " (format: multiaddr)")
-    String[] listen() default {"/ip4/0.0.0.0/tcp/0"};
+    String[] listen() default {"/ip4/0.0.0.0/tcp/0", "/ip6/::/tcp/0"};
 
     @AttributeDefinition(
             description = "Additional addresses to announce to peers, such as that of a NAT router (format: multiaddr)")
@@ -61,6 +60,12 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(description = "Maximum MiB of received data that is buffered for one peer", min = "1")
     int max_peer_memory() default 16;
+
+    @AttributeDefinition(
+            description = "Maximum kbit/s of bulk transfers to all peers together, such as blocks, images and bundles;"
+                    + " 0 for no limit",
+            min = "0")
+    int max_upload_kbit() default 0;
 
     @AttributeDefinition(description = "Seconds between keepalive pings on a connection", min = "1")
     int heartbeat_seconds() default 15;

@@ -39,7 +39,9 @@ import network.mycelium.libp2p.provider.gossip.GossipService;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.protocols.Perf;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.libp2p.provider.yamux.Uplink;
 import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.node.setting.UnusableSettings;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.Constants;
@@ -74,6 +76,7 @@ public final class Libp2pNode {
     private final BundleContext context;
     private final Path state;
     private final PeerBook book = new PeerBook();
+    private final Uplink uplink = new Uplink();
     private final PeerFile peers;
     private final Offers offers = new Offers();
     private final SynchronousBundleListener stopListener = this::bundleChanged;
@@ -94,6 +97,7 @@ public final class Libp2pNode {
         this.config = config;
         this.state = Path.of(context.getProperty("mycelium.home"), "state");
         this.peers = new PeerFile(state.resolve("peers"), book);
+        uplink.limit(NodeSettings.uploadLimit(config));
     }
 
     @Activate
@@ -118,8 +122,8 @@ public final class Libp2pNode {
             Files.createDirectories(state);
             passphrase = Passphrase.read(System.getenv(Passphrase.VARIABLE));
             key = KeyFile.readOrMake(keyFile, passphrase);
-            separateHosts = new SeparateHosts(passphrase);
-            swarm = new Swarm(key, NodeSettings.of(config), book);
+            separateHosts = new SeparateHosts(passphrase, uplink);
+            swarm = new Swarm(key, NodeSettings.of(config), book, uplink);
             gossip = new GossipService(swarm, swarm.book(), key, GossipConfig.DEFAULT, ScoreConfig.DEFAULT);
         } catch (IOException e) {
             LOG.log(Level.ERROR, "this node is not on the network: " + e.getMessage(), e);
@@ -154,6 +158,7 @@ public final class Libp2pNode {
             register(NodeKeys.class, new FileNodeKeys(keyFile, passphrase));
             register(Envelopes.class, new NodeEnvelopes(key));
             register(Sealing.class, new NodeSealing(key, new SecureRandom()));
+            register(UnusableSettings.class, listening);
             register(Host.class, swarm);
             register(HostFactory.class, separateHosts);
             register(MetricSource.class, swarm::protocolMetrics);
@@ -209,13 +214,14 @@ public final class Libp2pNode {
         }
     }
 
-    /// New addresses to listen at and to announce, while connections stay; the others hold from the next start on.
+    /// Addresses and the upload limit change at once, while connections stay; the others from the next start on.
     @Modified
     void modified(Libp2pConfig changed) {
         boolean same = NodeSettings.of(changed).equals(NodeSettings.of(config)) && changed.perf() == config.perf();
         boolean elsewhere = !Arrays.equals(changed.listen(), config.listen())
                 || !Arrays.equals(changed.announce(), config.announce());
         config = changed;
+        uplink.limit(NodeSettings.uploadLimit(changed));
         if (elsewhere) {
             offers.later(() -> listening.apply(config));
         }

@@ -9,16 +9,17 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.node.setting.UnusableSettings;
 
-/// Has the node listen where its settings say, at the ports that it had before, and tells others what they say of it.
-/// One
-/// thread at a time.
-final class Listening {
+/// Has the node listen where its settings say, at the ports that it had before, and announce its addresses. One thread
+/// at a time calls [#apply].
+final class Listening implements UnusableSettings {
     private static final Logger LOG = System.getLogger(Listening.class.getName());
 
     private final Swarm swarm;
     private final PortFile file;
     private final List<AutoCloseable> announced = new ArrayList<>();
+    private volatile Map<String, String> unusable = Map.of();
 
     /// @param ports where the node keeps which ports it had
     Listening(Swarm swarm, Path ports) {
@@ -30,7 +31,9 @@ final class Listening {
         Map<Multiaddr, Integer> before = file.read();
         try {
             swarm.listenOn(addresses("listen", config.listen()), before);
+            unusable = Map.of();
         } catch (IOException e) {
+            unusable = Map.of(Libp2pNode.PID + "/listen", e.getMessage());
             LOG.log(Level.ERROR, e.getMessage());
         }
         Map<Multiaddr, Integer> ports = swarm.ports();
@@ -43,6 +46,11 @@ final class Listening {
                 .forEach(address -> announced.add(swarm.addressManager().add(address)));
         older.forEach(Listening::takeBack);
         LOG.log(Level.INFO, "peer {0} listens on {1}", swarm.id(), swarm.addresses());
+    }
+
+    @Override
+    public Map<String, String> unusable() {
+        return unusable;
     }
 
     private static void takeBack(AutoCloseable address) {

@@ -35,6 +35,11 @@ final class NodeSettings {
                 base.agent());
     }
 
+    /// In bytes a second; 0 for none.
+    static long uploadLimit(Libp2pConfig config) {
+        return config.max_upload_kbit() * 1000L / Byte.SIZE;
+    }
+
     /// A setting of the shell is one text, so several values in it are divided by commas.
     static List<String> values(String[] setting) {
         return Arrays.stream(setting)

@@ -26,23 +26,26 @@ import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.libp2p.provider.yamux.Uplink;
 
 /// Creates separate hosts, and closes those that are still open when the node stops. Thread-safe.
 public final class SeparateHosts implements HostFactory, AutoCloseable {
     private static final int MAX_PEER_CONNECTIONS = 4;
 
     private final Optional<Passphrase> passphrase;
+    private final Uplink uplink;
     // Guarded by this.
     private final Set<OpenHost> open = new HashSet<>();
     private boolean closed;
 
-    SeparateHosts(Optional<Passphrase> passphrase) {
+    SeparateHosts(Optional<Passphrase> passphrase, Uplink uplink) {
         this.passphrase = passphrase;
+        this.uplink = uplink;
     }
 
     /// Keys are stored without a passphrase.
     public SeparateHosts() {
-        this(Optional.empty());
+        this(Optional.empty(), new Uplink());
     }
 
     @Override
@@ -119,7 +122,7 @@ public final class SeparateHosts implements HostFactory, AutoCloseable {
         private final Optional<Path> directory;
 
         private OpenHost(NodeKey key, Optional<Path> directory, Limits limits) {
-            this.swarm = new Swarm(key, settings(limits), new PeerBook()).start();
+            this.swarm = new Swarm(key, settings(limits), new PeerBook(), uplink).start();
             this.envelopes = new NodeEnvelopes(key);
             this.directory = directory;
         }

@@ -65,6 +65,11 @@ final class WebSocketListener implements AutoCloseable {
         return WebSocketAddress.ofSocket(server.getLocalSocketAddress(), certificate.isPresent());
     }
 
+    /// The same under one of the IP addresses that the socket serves.
+    Multiaddr address(InetAddress ip) {
+        return WebSocketAddress.ofSocket(new InetSocketAddress(ip, server.getLocalPort()), certificate.isPresent());
+    }
+
     private void acceptAll() {
         while (!server.isClosed()) {
             try {

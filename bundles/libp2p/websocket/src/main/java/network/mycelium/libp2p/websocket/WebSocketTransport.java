@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,19 +56,30 @@ final class WebSocketTransport implements Transport {
     /// Opens the ports, and announces them. Call it once, after the host has this transport.
     void listen(Host host, AddressManager addresses) {
         Set<InetAddress> proxies = proxies();
+        // Java's socket on all interfaces takes both families, and cannot be bound twice.
+        Map<List<Object>, WebSocketListener> onAll = new HashMap<>();
         for (String text : settings.listen()) {
             try {
                 WebSocketAddress address = WebSocketAddress.of(Multiaddr.parse(text))
                         .orElseThrow(() ->
                                 new IllegalArgumentException("expected HOST/tcp/PORT/ws or HOST/tcp/PORT/tls/ws"));
-                var listener = new WebSocketListener(
-                        address.resolve().getFirst(),
-                        address.tls() ? Optional.of(certificate()) : Optional.empty(),
-                        proxies,
-                        stream -> host.accept(this, stream),
-                        failures.with("in"));
-                listeners.add(listener);
-                announced.add(addresses.add(withName(listener.address(), address)));
+                InetSocketAddress socket = address.resolve().getFirst();
+                boolean any = socket.getAddress().isAnyLocalAddress();
+                List<Object> key = List.of(socket.getPort(), address.tls());
+                WebSocketListener listener = any ? onAll.get(key) : null;
+                if (listener == null) {
+                    listener = new WebSocketListener(
+                            socket,
+                            address.tls() ? Optional.of(certificate()) : Optional.empty(),
+                            proxies,
+                            stream -> host.accept(this, stream),
+                            failures.with("in"));
+                    listeners.add(listener);
+                }
+                if (any) {
+                    onAll.put(key, listener);
+                }
+                announced.add(addresses.add(withName(listener.address(socket.getAddress()), address)));
             } catch (IOException | IllegalArgumentException e) {
                 report("cannot listen on %s: %s".formatted(text, e.getMessage()), "listen");
             }

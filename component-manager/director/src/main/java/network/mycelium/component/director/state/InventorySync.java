@@ -16,6 +16,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
@@ -81,7 +82,7 @@ final class InventorySync implements ProtocolHandler, AutoCloseable {
 
     private void fetch(LiveMember from) {
         try (var stream = host.open(from.member().peer(), PROTOCOL)) {
-            stream.timeout(TIMEOUT);
+            stream.trafficClass(TrafficClass.CONTROL).timeout(TIMEOUT);
             var request = new ProtoWriter();
             ledger.inventories()
                     .forEach(one -> request.message(
@@ -127,7 +128,7 @@ final class InventorySync implements ProtocolHandler, AutoCloseable {
         if (identity.member(stream.peer()).filter(member -> !member.revoked()).isEmpty()) {
             throw new IOException(stream.peer() + " is not a member of the network");
         }
-        stream.timeout(TIMEOUT);
+        stream.trafficClass(TrafficClass.CONTROL).timeout(TIMEOUT);
         Map<String, Long> known;
         try {
             known = versions(new ProtoReader(Delimited.read(stream.input(), Inventory.MAX_BYTES)));

@@ -16,7 +16,8 @@ public final class BoundedCall {
         var task = new FutureTask<>(call);
         Thread thread = Thread.ofPlatform().daemon().name(name).start(task);
         try {
-            if (!deadline.of(thread).await(() -> name, (step, unit) -> thread.join(Duration.of(step, unit.toChronoUnit())))) {
+            if (!deadline.of(thread)
+                    .await(() -> name, (step, unit) -> thread.join(Duration.of(step, unit.toChronoUnit())))) {
                 throw deadline.expired(name + " took more than");
             }
             return task.get();

@@ -54,7 +54,8 @@ final class DsRuntime {
     ///
     /// @return those that gave no service
     /// @throws TimeoutException with the component that took too long
-    List<DsComponent> probe(List<DsComponent> delayed, Supplier<WorkDeadline> deadlines) throws InterruptedException, TimeoutException {
+    List<DsComponent> probe(List<DsComponent> delayed, Supplier<WorkDeadline> deadlines)
+            throws InterruptedException, TimeoutException {
         List<DsComponent> failed = new ArrayList<>();
         List<ServiceReference<?>> held = new ArrayList<>();
         try {

@@ -33,7 +33,8 @@ import org.osgi.resource.Resource;
 import org.osgi.resource.Wiring;
 
 /// The bundles of components in the framework, known by their digest, and what can be done to them. Everything
-/// that runs foreign code has a [WorkDeadline]. A bundle that does not stop in time is no longer counted, and leaves the
+/// that runs foreign code has a [WorkDeadline]. A bundle that does not stop in time is no longer counted, and leaves
+/// the
 /// framework when it has stopped.
 public final class InstalledBundles {
     private static final Logger LOG = System.getLogger(InstalledBundles.class.getName());

@@ -257,8 +257,7 @@ public final class Readiness {
     /// Has SCR activate again the DS components that failed.
     ///
     /// @return whether there were any
-    public boolean restartFailed(Collection<Bundle> bundles)
-            throws InterruptedException, TimeoutException {
+    public boolean restartFailed(Collection<Bundle> bundles) throws InterruptedException, TimeoutException {
         List<DsComponent> failed = failed(rules(bundles));
         for (DsComponent component : failed) {
             runtime.restart(component, installed.startTimeout());

@@ -40,7 +40,8 @@ final class StartThread {
             deadline.of(worker.thread().get())
                     .await(
                             () -> "still starting " + id,
-                            (step, unit) -> done.await(step, unit) || cancelled.get().isPresent());
+                            (step, unit) ->
+                                    done.await(step, unit) || cancelled.get().isPresent());
             if (done.getCount() > 0) {
                 throw cancelled.get().map(BundleException::new).orElseGet(() -> tooSlow(deadline));
             }
@@ -74,7 +75,8 @@ final class StartThread {
         var thread = new AtomicReference<Thread>();
         return new Worker(
                 Executors.newSingleThreadExecutor(task -> {
-                    thread.set(Thread.ofPlatform().daemon().name("component-start").unstarted(task));
+                    thread.set(
+                            Thread.ofPlatform().daemon().name("component-start").unstarted(task));
                     return thread.get();
                 }),
                 thread);

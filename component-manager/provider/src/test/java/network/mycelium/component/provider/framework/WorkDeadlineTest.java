@@ -6,9 +6,9 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -67,7 +67,8 @@ class WorkDeadlineTest {
     void cpu_time_of_a_thread_that_the_work_created_is_progress() throws Exception {
         WorkDeadline deadline = deadline(SHORT);
         try (ExecutorService helper = Executors.newSingleThreadExecutor()) {
-            Runnable step = () -> CompletableFuture.runAsync(WorkDeadlineTest::compute, helper).join();
+            Runnable step = () -> CompletableFuture.runAsync(WorkDeadlineTest::compute, helper)
+                    .join();
             assertThat(ends(deadline, SHORT.multipliedBy(3), step)).isTrue();
         }
     }

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.MessageCodec;
 import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.libp2p.core.wire.RequestServer;
@@ -81,10 +82,11 @@ final class Server implements ProtocolHandler, MetricSource {
     private final Predicate<PeerId> cloned;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
     private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
-            PROTOCOL,
-            TIMEOUT,
-            new MessageCodec<>(MAX_REQUEST, Messages::encode, Messages::request),
-            new MessageCodec<>(MAX_ANSWER, Messages::encode, Messages::answer));
+                    PROTOCOL,
+                    TIMEOUT,
+                    new MessageCodec<>(MAX_REQUEST, Messages::encode, Messages::request),
+                    new MessageCodec<>(MAX_ANSWER, Messages::encode, Messages::answer))
+            .trafficClass(TrafficClass.CONTROL);
     private final RequestServer<Request, Answer> handler;
 
     /// @param access what a peer's certificate allows; RESTRICTED if it has none

@@ -19,6 +19,7 @@ import java.util.function.Predicate;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.spores.core.raft.message.Message;
 import network.mycelium.spores.core.raft.message.MessageCodec;
@@ -155,6 +156,8 @@ public final class Peers implements AutoCloseable {
                     for (Message message : turn) {
                         bytes.writeBytes(Delimited.frame(MessageCodec.encode(message)));
                     }
+                    boolean snapshot = turn.stream().anyMatch(Message.SnapshotChunk.class::isInstance);
+                    stream.trafficClass(snapshot ? TrafficClass.BULK : TrafficClass.CONTROL);
                     stream.write(bytes.toByteArray(), 0, bytes.size());
                     turn.clear();
                     Message next = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 
 /// The writer's stream to one copy. The writer bounds what it queues.
@@ -57,6 +58,7 @@ final class CopyConnection {
             OutputStream out = new BufferedOutputStream(stream.output(), BATCH);
             while (!closed) {
                 for (Request next; (next = queue.poll()) != null; ) {
+                    stream.trafficClass(next instanceof Request.Extent ? TrafficClass.BULK : TrafficClass.DEFAULT);
                     MirrorCodec.write(next, out);
                 }
                 out.flush();

@@ -8,6 +8,7 @@ import network.mycelium.containers.provider.Engine;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.node.command.Access;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -31,7 +32,7 @@ public final class ImageStreams implements ProtocolHandler {
     @Override
     public void handle(Stream stream) throws IOException {
         identity.require(stream.peer(), Access.STANDARD);
-        stream.timeout(SILENCE);
+        stream.trafficClass(TrafficClass.BULK).timeout(SILENCE);
         server.serve(stream.input(), stream.output());
     }
 }

@@ -9,6 +9,7 @@ import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 
 /// A stream between two bridges, under the limits of its agreement.
 final class GuardedStream implements BridgeStream {
@@ -24,7 +25,7 @@ final class GuardedStream implements BridgeStream {
     GuardedStream(StreamGuard guard, Session session, Stream stream, boolean inbound, Operation op, byte[] request) {
         this.guard = guard;
         this.session = session;
-        this.stream = stream;
+        this.stream = stream.trafficClass(op == Operation.BLOCKS ? TrafficClass.BULK : TrafficClass.DEFAULT);
         this.inbound = inbound;
         this.operation = op;
         this.request = request;

@@ -13,6 +13,7 @@ import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.support.loop.ControlLoop;
@@ -57,7 +58,7 @@ final class Session {
     /// @param proof the one that the handshake sent
     Session(PartnerLink link, Stream stream, boolean outbound, byte[] proof, Timing timing) {
         this.link = link;
-        this.stream = stream;
+        this.stream = stream.trafficClass(TrafficClass.CONTROL);
         this.outbound = outbound;
         this.sentProof = proof;
         this.timing = timing;

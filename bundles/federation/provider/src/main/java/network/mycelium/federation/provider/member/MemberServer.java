@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.provider.agreement.NodeServices;
 import network.mycelium.federation.provider.bridge.Bridge;
 import network.mycelium.federation.provider.bridge.BridgeStatus;
@@ -19,6 +20,7 @@ import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.node.command.Access;
@@ -104,6 +106,7 @@ public final class MemberServer implements AutoCloseable {
             throw e;
         }
         stream.timeout(Duration.ZERO);
+        stream.trafficClass(request.known() == Operation.BLOCKS ? TrafficClass.BULK : TrafficClass.DEFAULT);
         splice.join(new PlainStream(stream), far);
     }
 

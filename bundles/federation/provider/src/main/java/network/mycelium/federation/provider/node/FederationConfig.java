@@ -11,7 +11,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     @AttributeDefinition(
             description = "Addresses on which a bridge accepts other networks; port 0 takes a free one and keeps it."
                     + " A change resets the bridge's streams (format: multiaddr)")
-    String[] listen() default {"/ip4/0.0.0.0/tcp/0"};
+    String[] listen() default {"/ip4/0.0.0.0/tcp/0", "/ip6/::/tcp/0"};
 
     @AttributeDefinition(
             description = "Addresses that agreements list for this bridge, such as a router's forwarded port; empty"

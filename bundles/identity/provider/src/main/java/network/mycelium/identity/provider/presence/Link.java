@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 
 /// What goes to one connected member, in order. Who puts something in never waits; a thread of the link writes.
@@ -22,7 +23,7 @@ final class Link implements AutoCloseable {
     private byte[] head = {};
 
     Link(Stream stream) {
-        this.stream = stream;
+        this.stream = stream.trafficClass(TrafficClass.CONTROL);
     }
 
     synchronized void send(byte[] message) {

@@ -21,9 +21,9 @@ import network.mycelium.libp2p.core.wire.ProtoReader;
 /// Asks a server to dial this host. Register it as the handler of [AutoNatMessage#DIAL_BACK]. Thread-safe.
 public final class AutoNatClient implements ProtocolHandler {
     /// go-libp2p dials for 10 seconds.
-    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
-    private static final Duration DIAL_BACK_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration DIAL_BACK_TIMEOUT = Duration.ofSeconds(15);
     private static final int MAX_DIAL_DATA = 100_000;
     private static final int CHUNK = 4000;
     private static final int MAX_DIAL_BACK = 1024;

@@ -33,7 +33,7 @@ public final class RequestResponse<Q, A> {
     }
 
     /// @param protocol the libp2p protocol ID
-    /// @param timeout limits each read and write
+    /// @param timeout how long a read or write may make no progress; a large or slow message may take longer
     public RequestResponse(String protocol, Duration timeout, MessageCodec<Q> requests, MessageCodec<A> responses) {
         this.protocol = protocol;
         this.timeout = timeout;

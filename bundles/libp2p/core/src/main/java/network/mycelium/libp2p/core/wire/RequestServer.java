@@ -8,10 +8,12 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.RequestMetrics.Outcome;
 import network.mycelium.node.command.CallerSlots;
 import network.mycelium.node.command.CallerSlots.Slot;
@@ -37,8 +39,13 @@ public final class RequestServer<Q, A> implements ProtocolHandler, MetricSource 
     private IntFunction<A> oversized;
     private BufferBudget buffers;
     private ToIntFunction<A> responseSize = response -> 0;
+    private Predicate<Q> bulk = request -> false;
 
-    private record Reply<A>(A response, Outcome outcome) {}
+    private record Reply<A>(A response, Outcome outcome, boolean bulk) {
+        Reply(A response, Outcome outcome) {
+            this(response, outcome, false);
+        }
+    }
 
     RequestServer(RequestResponse<Q, A> rpc, BiFunction<PeerId, Q, A> responder) {
         this.rpc = rpc;
@@ -68,6 +75,12 @@ public final class RequestServer<Q, A> implements ProtocolHandler, MetricSource 
     public RequestServer<Q, A> limitBuffers(int bytes, ToIntFunction<A> estimate) {
         buffers = new BufferBudget(bytes, rpc.timeout);
         responseSize = estimate;
+        return this;
+    }
+
+    /// Sends the responses to some requests as bulk traffic.
+    public RequestServer<Q, A> bulkFor(Predicate<Q> requests) {
+        bulk = requests;
         return this;
     }
 
@@ -108,7 +121,6 @@ public final class RequestServer<Q, A> implements ProtocolHandler, MetricSource 
 
     private Outcome serve(Stream stream) throws IOException {
         stream.timeout(rpc.timeout);
-        stream.trafficClass(rpc.trafficClass);
         InputStream in = stream.input();
         int size = rpc.requests == null ? 0 : Delimited.size(in, rpc.requests.maxBytes());
         if (size < 0) {
@@ -125,7 +137,7 @@ public final class RequestServer<Q, A> implements ProtocolHandler, MetricSource 
         }
         try (Slot held = slot.get()) {
             Q request = rpc.requests == null ? null : rpc.requests.decoder().apply(message);
-            return new Reply<>(responder.apply(peer, request), Outcome.OK);
+            return new Reply<>(responder.apply(peer, request), Outcome.OK, bulk.test(request));
         } catch (IllegalArgumentException e) {
             if (invalid == null) {
                 throw e;
@@ -135,6 +147,7 @@ public final class RequestServer<Q, A> implements ProtocolHandler, MetricSource 
     }
 
     private Outcome write(Stream stream, Reply<A> reply) throws IOException {
+        stream.trafficClass(reply.bulk() ? TrafficClass.BULK : rpc.trafficClass);
         byte[] message = rpc.responses.encoder().apply(reply.response());
         if (message.length <= rpc.responses.maxBytes()) {
             Delimited.write(stream, message);

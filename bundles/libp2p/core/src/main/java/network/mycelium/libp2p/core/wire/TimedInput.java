@@ -6,11 +6,14 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import network.mycelium.libp2p.Stream;
 
-/// A stream's bytes, where silence is allowed between messages and a message must come as a whole in time: a peer that
-/// sends a byte now and then is no better than one that sends none. Between messages the stream is [idle][Stream#idle].
+/// A stream's bytes, where silence is allowed between messages and a message must keep coming: a peer that sends a
+/// byte now and then is no better than one that sends none. Between messages the stream is [idle][Stream#idle].
 ///
 /// Threading: one reader.
 public final class TimedInput extends InputStream {
+    /// Each byte gives its message some time back, so one that comes at 2 KiB a second or more is never abandoned.
+    private static final long NANOS_PER_BYTE = Duration.ofSeconds(1).toNanos() / 2048;
+
     private final Stream stream;
     private final Duration between;
     private final long withinNanos;
@@ -19,7 +22,7 @@ public final class TimedInput extends InputStream {
     private boolean inside;
 
     /// @param between how long to wait for a message, and for each byte of one; zero for ever
-    /// @param within how long it may take from its first byte on
+    /// @param within how long it may take from its first byte on, and how far it may fall behind
     public TimedInput(Stream stream, Duration between, Duration within) {
         this.stream = stream;
         this.between = between;
@@ -59,6 +62,7 @@ public final class TimedInput extends InputStream {
             stream.idle(false);
             begin = System.nanoTime();
         }
+        begin += Math.min(Math.max(0, n) * NANOS_PER_BYTE, System.nanoTime() - begin);
         return n;
     }
 }

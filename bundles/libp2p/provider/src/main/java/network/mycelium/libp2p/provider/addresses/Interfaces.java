@@ -7,7 +7,9 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Multiaddr.Protocol;
 
@@ -21,6 +23,19 @@ final class Interfaces {
     }
 
     private Interfaces() {}
+
+    /// The addresses of all listeners, each once. Where IPv4's loopback address serves a port, IPv6's is left out.
+    static List<Multiaddr> expand(List<Multiaddr> listened) {
+        Set<Multiaddr> all = new LinkedHashSet<>();
+        listened.forEach(address -> all.addAll(expand(address)));
+        for (Multiaddr address : listened) {
+            if (address.parts().getFirst().value().equals("0.0.0.0")) {
+                all.remove(Multiaddr.parse(
+                        "/ip6/::1/tcp/" + address.value(Protocol.TCP).orElseThrow()));
+            }
+        }
+        return List.copyOf(all);
+    }
 
     /// The addresses that an address such as `/ip4/0.0.0.0/tcp/4001` stands for; others stand for themselves.
     static List<Multiaddr> expand(Multiaddr address) {

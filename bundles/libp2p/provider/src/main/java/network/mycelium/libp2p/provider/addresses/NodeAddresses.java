@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -68,11 +68,17 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
 
     @Override
     public synchronized List<Multiaddr> addresses() {
-        Set<Multiaddr> all = new LinkedHashSet<>(own());
+        SequencedSet<Multiaddr> all = new LinkedHashSet<>(own());
         added.values().forEach(address -> all.addAll(expanded.computeIfAbsent(address, Interfaces::expand)));
         for (Observed observed : observations.all(clock.getAsLong())) {
             if (observed.confirmed()) {
                 all.add(observed.address());
+            }
+        }
+        // An interface can have many IPv6 addresses, and tickets and heartbeats carry only the first few of the list.
+        for (Multiaddr address : own()) {
+            if (address.value(Protocol.IP6).isPresent()) {
+                all.addLast(address);
             }
         }
         return List.copyOf(all);
@@ -81,9 +87,7 @@ public final class NodeAddresses implements AddressManager, ConnectionListener, 
     private List<Multiaddr> own() {
         long now = clock.getAsLong();
         if (own == null || now - looked > FRESH.toNanos()) {
-            own = listened.get().stream()
-                    .flatMap(address -> Interfaces.expand(address).stream())
-                    .toList();
+            own = Interfaces.expand(listened.get());
             expanded.clear();
             looked = now;
         }

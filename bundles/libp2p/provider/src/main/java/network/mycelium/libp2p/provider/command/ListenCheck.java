@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.node.setting.UnusableSettings;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -41,6 +42,9 @@ public final class ListenCheck implements HealthCheck {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Host host;
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<UnusableSettings> reports = List.of();
 
     @Activate
     public ListenCheck(BundleContext context, Config config) {
@@ -74,6 +78,12 @@ public final class ListenCheck implements HealthCheck {
         List<Problem> problems = new ArrayList<>();
         for (String wanted : listen) {
             problem(wanted, bound).ifPresent(problems::add);
+        }
+        if (problems.isEmpty()) {
+            // Another address may have the port of the one that failed.
+            reports.stream()
+                    .flatMap(report -> Stream.ofNullable(report.unusable().get(PID + "/listen")))
+                    .forEach(why -> problems.add(new Problem(why, "run `node config %s listen=...`".formatted(PID))));
         }
         if (bound.isEmpty() && problems.isEmpty()) {
             problems.add(new Problem(

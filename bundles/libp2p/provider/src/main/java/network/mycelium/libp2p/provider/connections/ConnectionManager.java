@@ -23,6 +23,7 @@ import network.mycelium.libp2p.provider.limits.InboundWires;
 import network.mycelium.libp2p.provider.limits.ProtocolScopes;
 import network.mycelium.libp2p.provider.limits.Scopes;
 import network.mycelium.libp2p.provider.peers.PeerBook;
+import network.mycelium.libp2p.provider.yamux.Uplink;
 
 /// Upgrades inbound and outbound wires to connections and owns them. It authenticates the peer, applies gates, limits
 /// and admissions, notifies listeners, and trims and closes connections. Thread-safe.
@@ -34,6 +35,7 @@ public final class ConnectionManager implements AutoCloseable {
 
     private final Settings settings;
     private final PeerBook book;
+    private final Uplink uplink;
     private final ConnectionListener last;
     private final Scopes scopes;
     private final InboundWires inbound;
@@ -48,9 +50,10 @@ public final class ConnectionManager implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param last told of each connection after all who listen
-    public ConnectionManager(NodeKey key, Settings settings, PeerBook book, ConnectionListener last) {
+    public ConnectionManager(NodeKey key, Settings settings, PeerBook book, Uplink uplink, ConnectionListener last) {
         this.settings = settings;
         this.book = book;
+        this.uplink = uplink;
         this.last = last;
         this.scopes = new Scopes(settings.system(), settings.transients(), settings.perPeer(), settings.maxInbound());
         this.inbound = new InboundWires(
@@ -71,6 +74,10 @@ public final class ConnectionManager implements AutoCloseable {
 
     public PeerBook book() {
         return book;
+    }
+
+    Uplink uplink() {
+        return uplink;
     }
 
     public Scopes scopes() {
@@ -198,7 +205,7 @@ public final class ConnectionManager implements AutoCloseable {
             if (closed) {
                 connection.close();
             }
-            connection.session().heartbeat(settings.handshake().toNanos());
+            connection.session().heartbeat(settings.pathTimeout().toNanos());
             tell(l -> l.connected(connection));
             connection.admitted().complete(null);
             keeper.added();

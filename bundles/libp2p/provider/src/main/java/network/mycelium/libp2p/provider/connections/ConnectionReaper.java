@@ -40,7 +40,7 @@ public final class ConnectionReaper implements AutoCloseable {
 
     private void reap() {
         for (SwarmConnection connection : connections.all()) {
-            connection.session().heartbeat(settings.handshake().toNanos());
+            connection.session().heartbeat(settings.pathTimeout().toNanos());
         }
         connections.superseded(Instant.now().minus(settings.grace())).forEach(ConnectionReaper::close);
         connections.all().stream().filter(SwarmConnection::isFinished).forEach(ConnectionReaper::close);

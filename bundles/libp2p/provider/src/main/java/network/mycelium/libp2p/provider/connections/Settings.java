@@ -15,6 +15,8 @@ import network.mycelium.libp2p.provider.yamux.YamuxConfig;
 /// @param maxOfProtocol streams of one protocol that peers opened, and as many that this node opened
 /// @param lowWater connections that trimming leaves
 /// @param highWater connections from which on trimming begins
+/// @param handshake for encryption, admission or the choice of a protocol; it allows for a peer with little CPU time
+/// @param dial after which a dial tries no further address
 /// @param securities protocols that encrypt, best first
 /// @param agent what identify tells
 public record Settings(
@@ -47,12 +49,19 @@ public record Settings(
             96,
             192,
             Duration.ofSeconds(20),
-            Duration.ofSeconds(10),
+            Duration.ofSeconds(30),
             Duration.ofSeconds(15),
             Duration.ofSeconds(15),
             Duration.ofSeconds(5),
             List.of(NoiseWire.PROTOCOL, TlsWire.PROTOCOL),
             "mycelium/0.1.0");
+
+    private static final Duration PATH_TIMEOUT = Duration.ofSeconds(10);
+
+    /// How long a keepalive or TCP's connect may be unanswered. Unlike a handshake, they cost the peer no CPU time.
+    public Duration pathTimeout() {
+        return handshake.compareTo(PATH_TIMEOUT) < 0 ? handshake : PATH_TIMEOUT;
+    }
 
     /// As many may come in as there may be in all.
     public Settings with(Limits system, Limits perPeer, int lowWater, int highWater) {

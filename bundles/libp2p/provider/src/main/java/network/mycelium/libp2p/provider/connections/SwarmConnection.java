@@ -65,7 +65,7 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
         this.security = secure.protocol();
         this.binding = secure.binding();
         this.scope = scope;
-        this.session = new YamuxSession(secure, outbound, manager.settings().yamux(), scope, this);
+        this.session = new YamuxSession(secure, outbound, manager.settings().yamux(), scope, manager.uplink(), this);
     }
 
     YamuxSession session() {
@@ -229,9 +229,9 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
         try {
             String agreed = protocols[0];
             if (!lazy) {
-                yamux.patience().all(manager.settings().handshake());
+                yamux.deadline().all(manager.settings().handshake());
                 agreed = Multistream.select(yamux, List.of(protocols));
-                yamux.patience().all(Duration.ZERO);
+                yamux.deadline().all(Duration.ZERO);
             }
             return attach(yamux, agreed, lazy);
         } catch (IOException e) {
@@ -277,7 +277,7 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
 
     private void serve(YamuxStream yamux) {
         try {
-            yamux.patience().all(manager.settings().handshake());
+            yamux.deadline().all(manager.settings().handshake());
             var found = new ProtocolTable.Offer[1];
             var protocol = Multistream.answer(
                     yamux, name -> (found[0] = manager.protocols().get(name)) != null);
@@ -288,7 +288,7 @@ public final class SwarmConnection implements Connection, YamuxSession.Owner {
             if (!manager.admissions().isOpenBefore(protocol.get())) {
                 manager.admissions().await(this);
             }
-            yamux.patience().all(Duration.ZERO);
+            yamux.deadline().all(Duration.ZERO);
             found[0].serve(attach(yamux, protocol.get(), false));
             yamux.close();
         } catch (SocketTimeoutException e) {

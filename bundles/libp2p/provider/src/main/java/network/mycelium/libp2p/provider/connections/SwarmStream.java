@@ -3,8 +3,10 @@ package network.mycelium.libp2p.provider.connections;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Objects;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.provider.channel.Multistream;
 import network.mycelium.libp2p.provider.limits.Scope;
 import network.mycelium.libp2p.provider.yamux.YamuxStream;
@@ -14,6 +16,8 @@ import network.mycelium.libp2p.provider.yamux.YamuxStream;
 public final class SwarmStream implements Stream {
     /// Of the first bytes, how many at most go in one frame with the proposal.
     private static final int TOGETHER = 4096;
+    /// A larger write is no heartbeat or vote, and could fill the queues that those pass.
+    private static final int MAX_CONTROL = 16 << 10;
 
     private final SwarmConnection connection;
     private final YamuxStream yamux;
@@ -26,6 +30,7 @@ public final class SwarmStream implements Stream {
     private volatile ProtocolTable.Offer offer;
 
     private volatile boolean idle;
+    private volatile TrafficClass traffic = TrafficClass.DEFAULT;
 
     SwarmStream(SwarmConnection connection, YamuxStream yamux, String protocol, boolean lazy) {
         this.connection = connection;
@@ -63,9 +68,20 @@ public final class SwarmStream implements Stream {
     @Override
     public void write(byte[] buffer, int offset, int length) throws IOException {
         if (proposal == null || !propose(buffer, offset, length)) {
-            yamux.write(buffer, offset, length);
+            yamux.write(classOf(length), buffer, offset, length);
         }
         connection.wrote(length);
+    }
+
+    private TrafficClass classOf(int length) {
+        TrafficClass set = traffic;
+        return set == TrafficClass.CONTROL && length > MAX_CONTROL ? TrafficClass.DEFAULT : set;
+    }
+
+    @Override
+    public Stream trafficClass(TrafficClass value) {
+        traffic = Objects.requireNonNull(value);
+        return this;
     }
 
     /// Where the memory is counted that the peer makes this node hold.
@@ -86,7 +102,7 @@ public final class SwarmStream implements Stream {
             first = Arrays.copyOf(first, first.length + length);
             System.arraycopy(buffer, offset, first, first.length - length, length);
         }
-        yamux.write(first, 0, first.length);
+        yamux.write(classOf(first.length), first, 0, first.length);
         proposal = null;
         return together;
     }
@@ -115,7 +131,7 @@ public final class SwarmStream implements Stream {
 
     @Override
     public void timeout(Duration limit) {
-        yamux.patience().each(limit);
+        yamux.deadline().each(limit);
     }
 
     void servedBy(ProtocolTable.Offer by) {

@@ -16,7 +16,7 @@ import network.mycelium.libp2p.provider.limits.Scope;
 import network.mycelium.libp2p.provider.limits.Scope.Resource;
 
 /// What peers send: one stream of each is read, the one that came last (as go-libp2p-pubsub does), an RPC at a time.
-/// An RPC must come within [#MESSAGE_LIMIT] of its first byte, and its memory is counted in the peer's scope while it
+/// An RPC may stall or trickle for [#MESSAGE_LIMIT] at most, and its memory is counted in the peer's scope while it
 /// comes and until it is dealt with; one that finds no room is skipped, and so is all that a graylisted peer sends.
 final class GossipInbound {
     static final Duration MESSAGE_LIMIT = Duration.ofSeconds(30);

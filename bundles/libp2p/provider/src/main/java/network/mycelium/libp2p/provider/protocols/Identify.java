@@ -35,7 +35,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
     private static final int MAX_ADDRESSES = 32;
 
     private static final long UNTOLD = -1;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Duration GATHER = Duration.ofMillis(20);
 
     /// Takes what a peer told of itself.
@@ -134,7 +134,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
 
     /// Tells who asks.
     public void answer(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         PushState last = told.get(stream.connection());
         if (last == null) {
             throw new IOException("The connection has ended meanwhile");
@@ -177,7 +177,7 @@ public final class Identify implements ConnectionListener, AutoCloseable {
 
     /// Takes what the peer tells.
     public void learn(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         var message = new ByteArrayOutputStream();
         message.writeBytes(Delimited.read(stream.input(), MAX_MESSAGE));
         for (int parts = 1; parts < MAX_PARTS; parts++) {

@@ -7,6 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 
 /// libp2p/specs ping: 32 random bytes that come back.
 public final class Ping {
@@ -18,7 +19,7 @@ public final class Ping {
 
     /// Answers until the other side is done or silent for two minutes.
     public static void answer(Stream stream) throws IOException {
-        stream.timeout(IDLE);
+        stream.trafficClass(TrafficClass.CONTROL).timeout(IDLE);
         byte[] bytes = new byte[SIZE];
         while (stream.input().readNBytes(bytes, 0, SIZE) == SIZE) {
             stream.write(bytes, 0, SIZE);
@@ -29,7 +30,7 @@ public final class Ping {
         byte[] sent = new byte[SIZE];
         ThreadLocalRandom.current().nextBytes(sent);
         long start = System.nanoTime();
-        stream.write(sent, 0, SIZE);
+        stream.trafficClass(TrafficClass.CONTROL).write(sent, 0, SIZE);
         if (!Arrays.equals(sent, stream.input().readNBytes(SIZE))) {
             throw new Libp2pException(Kind.INVALID, "The peer answered a ping with a different payload");
         }

@@ -76,10 +76,10 @@ final class Connector {
 
     /// @param sharePort whether TCP tries the listening port before a new one
     SwarmConnection connect(PeerId peer, Multiaddr address, boolean sharePort) throws IOException {
-        Duration timeout = manager.settings().handshake();
         if (!address.isTcp()) {
-            return connectByTransport(peer, address, timeout);
+            return connectByTransport(peer, address, manager.settings().handshake());
         }
+        Duration timeout = manager.settings().pathTimeout();
         InetSocketAddress target = Tcp.resolve(address).getFirst();
         Optional<InetSocketAddress> source = listeners
                 .sourceFor(target.getAddress())

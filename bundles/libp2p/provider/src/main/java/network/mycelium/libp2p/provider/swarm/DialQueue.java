@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.Multiaddr;
+import network.mycelium.libp2p.Multiaddr.Protocol;
 
 /// The order in which one dial tries addresses. Direct ones come first, the nearest first. Relayed ones start when all
 /// direct ones have failed, or after [#RELAY_DELAY]. Used by one thread.
@@ -78,7 +79,9 @@ final class DialQueue {
     private static List<Multiaddr> nearestFirst(List<Multiaddr> addresses) {
         return addresses.stream()
                 .sorted(Comparator.comparingInt((Multiaddr address) -> distance(address))
-                        .thenComparing(address -> !address.isTcp()))
+                        .thenComparing(address -> !address.isTcp())
+                        // A node learns of its router, and so of its need for a relay, only over IPv4.
+                        .thenComparing(address -> address.value(Protocol.IP6).isPresent()))
                 .toList();
     }
 

@@ -73,17 +73,21 @@ final class Dialer {
         boolean returned = false;
         try {
             long began = System.nanoTime();
-            long until = began + manager.settings().dial().toNanos();
+            long lastStart = began + manager.settings().dial().toNanos();
+            // An attempt that has begun ends by its own timeouts, unless a name lookup or a gate hangs.
+            long until = began + 3 * (lastStart - began);
             int flying = 0;
-            boolean cut = false;
-            while (!cut && (!queue.isEmpty() || flying > 0)) {
-                Optional<Multiaddr> next = queue.next(flying, Duration.ofNanos(System.nanoTime() - began));
+            for (long now = began; now - until < 0; now = System.nanoTime()) {
+                boolean more = !queue.isEmpty() && now - lastStart < 0;
+                if (!more && flying == 0) {
+                    break;
+                }
+                Optional<Multiaddr> next = more ? queue.next(flying, Duration.ofNanos(now - began)) : Optional.empty();
                 if (next.isPresent()) {
                     flying++;
                     Thread.startVirtualThread(() -> attempt(peer, next.get(), race));
                 }
-                Outcome outcome = poll(race.outcomes, queue.isEmpty() ? until - System.nanoTime() : STAGGER.toNanos());
-                cut = System.nanoTime() - until > 0;
+                Outcome outcome = poll(race.outcomes, more && !queue.isEmpty() ? STAGGER.toNanos() : until - now);
                 if (outcome == null) {
                     continue;
                 }

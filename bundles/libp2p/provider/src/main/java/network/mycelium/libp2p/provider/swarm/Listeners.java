@@ -5,13 +5,17 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import network.mycelium.libp2p.Multiaddr;
+import network.mycelium.libp2p.Multiaddr.Protocol;
 
 /// Where this node listens. Thread-safe.
 final class Listeners implements AutoCloseable {
@@ -21,6 +25,9 @@ final class Listeners implements AutoCloseable {
     /// By what was asked for.
     private final Map<Multiaddr, Listener> all = new ConcurrentHashMap<>();
 
+    /// Those of them whose socket was also asked for as `/ip6/::`.
+    private volatile Set<Multiaddr> dualStack = Set.of();
+
     Listeners(Acceptor acceptor) {
         this.acceptor = acceptor;
     }
@@ -29,7 +36,13 @@ final class Listeners implements AutoCloseable {
     ///
     /// @param before the ports to try first for addresses with port 0
     /// @throws IOException naming those that cannot be had; the others are listened on
-    synchronized void listenOn(List<Multiaddr> wanted, Map<Multiaddr, Integer> before) throws IOException {
+    synchronized void listenOn(List<Multiaddr> asked, Map<Multiaddr, Integer> before) throws IOException {
+        // Java's socket on all interfaces takes both families, if the host has them, and cannot be bound twice.
+        dualStack = asked.stream()
+                .filter(address -> ipv6Twin(address).filter(asked::contains).isPresent())
+                .collect(Collectors.toSet());
+        List<Multiaddr> wanted = new ArrayList<>(asked);
+        dualStack.forEach(address -> wanted.removeAll(List.of(ipv6Twin(address).orElseThrow())));
         IOException failure = null;
         for (Multiaddr gone : List.copyOf(all.keySet())) {
             if (!wanted.contains(gone)) {
@@ -57,6 +70,14 @@ final class Listeners implements AutoCloseable {
         }
     }
 
+    /// `/ip6/::` with the port of an address on all IPv4 interfaces; empty for any other address.
+    private static Optional<Multiaddr> ipv6Twin(Multiaddr address) {
+        return Optional.of(address)
+                .filter(any -> any.isTcp() && any.parts().getFirst().value().equals("0.0.0.0"))
+                .map(any ->
+                        Multiaddr.parse("/ip6/::/tcp/" + any.value(Protocol.TCP).orElseThrow()));
+    }
+
     /// The port of each address that is listened on, by what was asked for.
     Map<Multiaddr, Integer> ports() {
         Map<Multiaddr, Integer> ports = new TreeMap<>(Comparator.comparing(Multiaddr::toString));
@@ -82,7 +103,14 @@ final class Listeners implements AutoCloseable {
 
     /// With real ports.
     List<Multiaddr> addresses() {
-        return all.values().stream().map(Listener::address).toList();
+        List<Multiaddr> addresses = new ArrayList<>();
+        all.forEach((wanted, listener) -> {
+            addresses.add(listener.address());
+            if (dualStack.contains(wanted)) {
+                ipv6Twin(listener.address()).ifPresent(addresses::add);
+            }
+        });
+        return addresses;
     }
 
     @Override

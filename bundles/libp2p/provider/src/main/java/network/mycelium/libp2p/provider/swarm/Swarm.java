@@ -32,6 +32,7 @@ import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.protocols.Identify;
 import network.mycelium.libp2p.provider.protocols.IdentifyMessage;
 import network.mycelium.libp2p.provider.protocols.Ping;
+import network.mycelium.libp2p.provider.yamux.Uplink;
 import network.mycelium.node.metrics.Metric;
 
 /// A node as its api shows it: listens, dials, and offers what every node offers. What there is of connections is the
@@ -50,10 +51,15 @@ public final class Swarm implements Host, AutoCloseable {
     private final Discovery discovery;
 
     public Swarm(NodeKey key, Settings settings, PeerBook book) {
+        this(key, settings, book, new Uplink());
+    }
+
+    /// @param uplink shared with the node's other hosts
+    public Swarm(NodeKey key, Settings settings, PeerBook book, Uplink uplink) {
         this.key = key;
         this.book = book;
         this.identify = new Identify(this, key, settings.agent(), this::identified);
-        this.manager = new ConnectionManager(key, settings, book, identify);
+        this.manager = new ConnectionManager(key, settings, book, uplink, identify);
         this.acceptor = new Acceptor(manager);
         this.listeners = new Listeners(acceptor);
         this.addresses = new NodeAddresses(listeners::addresses);

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.provider.channel.RawWire;
 
@@ -35,7 +36,7 @@ public final class TcpListener implements Closeable {
             // Only after binding: this node's dials may share the port, but a second node cannot bind it.
             Tcp.sharePort(server);
             done = true;
-        } catch (BindException e) {
+        } catch (SocketException e) {
             throw new IOException(
                     "%s cannot be listened on: %s. Set another address, or port 0 for any."
                             .formatted(wanted, e.getMessage()),

@@ -2,15 +2,20 @@ package network.mycelium.libp2p.provider.yamux;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
+import network.mycelium.libp2p.TrafficClass;
+import network.mycelium.libp2p.core.congestion.CongestionControl;
 import network.mycelium.libp2p.provider.channel.BufferPool;
 import network.mycelium.libp2p.provider.channel.Wire;
+import network.mycelium.libp2p.provider.yamux.StreamDeadline.Call;
 
 /// Batches the frames of many threads into few writes. A thread that finds no writer becomes the writer and drains the
-/// queue; the others only append. Data waits for buffer space. The reader's responses never wait, but are bounded.
+/// queue; the others only append. Data waits for its turn, for buffer space and for [CongestionControl], so little is
+/// ever ahead of an urgent frame. The reader's responses never wait, but are bounded.
 final class FrameWriter {
     private static final int MAX_PENDING = 128 * 1024 - Frame.HEADER;
     private static final int SMALL = 1024;
@@ -23,62 +28,132 @@ final class FrameWriter {
     private final Wire wire;
     private final int maxControl;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition room = lock.newCondition();
     private final Condition idle = lock.newCondition();
+    private final CongestionControl congestion = new CongestionControl();
+    private final SendQueue queue;
     private byte[] pending = NONE;
     private int length;
-    private int waiting;
+    /// Whether a ping was sent. Congestion control starts with the first keepalive.
+    private boolean paced;
+
     private boolean writing;
     /// Whether the last write waited. If so, those that follow are made by threads of this class's own: who interrupts
     /// a virtual thread that waits for a socket closes it, and with it the streams of everybody else.
     private volatile boolean congested;
     private IOException failure;
 
-    FrameWriter(Wire wire, int maxControl) {
+    FrameWriter(Wire wire, int maxControl, Uplink uplink) {
         this.wire = wire;
         this.maxControl = maxControl;
+        this.queue = new SendQueue(congestion, uplink);
     }
 
-    /// Appends one data frame and sees that it is sent; waits while too much is pending.
+    /// Appends one data frame when it may be sent, and sees that it is.
     ///
-    /// @param deadline until when, in nanoseconds of the machine's clock; 0 for ever
-    /// @throws SocketTimeoutException if it is not appended until then
-    void data(int flags, int stream, byte[] from, int offset, int size, long deadline) throws IOException {
+    /// @return how many of the bytes it has, at least one
+    /// @throws SocketTimeoutException if it is not appended until the deadline
+    int data(TrafficClass traffic, int flags, int stream, byte[] from, int offset, int most, Call deadline)
+            throws IOException {
+        int size;
         lock.lock();
         try {
-            while (failure == null && length > 0 && length + Frame.HEADER + size > MAX_PENDING) {
-                waiting++;
-                try {
-                    awaitRoom(deadline);
-                } finally {
-                    waiting--;
-                }
+            long now = System.nanoTime();
+            size = admit(traffic, null, most, now);
+            if (size == 0) {
+                size = awaitTurn(traffic, most, deadline);
+                now = System.nanoTime();
             }
             append(Frame.DATA, flags, stream, size, from, offset, size);
+            queue.sent(traffic);
+            if (paced && congestion.sent(traffic, size, now)) {
+                appendPing(now);
+            }
             if (writing) {
-                return;
+                return size;
             }
             writing = true;
         } finally {
             lock.unlock();
         }
         write(false);
+        return size;
     }
 
-    /// Once: who calls looks again.
-    @SuppressWarnings("WaitNotInLoop")
-    private void awaitRoom(long deadline) throws IOException {
-        if (deadline == 0) {
-            room.awaitUninterruptibly();
-            return;
+    /// How many bytes a writer may append now.
+    private int admit(TrafficClass traffic, Condition writer, int most, long now) {
+        if (!queue.isFirst(traffic, writer) || queue.yields(traffic, now)) {
+            return 0;
         }
+        int size = paced ? Math.min(most, congestion.allowance(traffic, now)) : most;
+        return length > 0 && length + Frame.HEADER + size > MAX_PENDING ? 0 : size;
+    }
+
+    private int awaitTurn(TrafficClass traffic, int most, Call deadline) throws IOException {
+        Condition turn = lock.newCondition();
+        queue.join(traffic, turn);
+        boolean interrupted = false;
         try {
-            if (room.awaitNanos(deadline - System.nanoTime()) <= 0) {
-                throw new SocketTimeoutException("The peer did not read in time");
+            while (true) {
+                requireOpen();
+                long now = System.nanoTime();
+                int size = admit(traffic, turn, most, now);
+                if (size > 0) {
+                    return size;
+                }
+                boolean windowFull = queue.isFirst(traffic, turn) && congestion.allowance(traffic, now) == 0;
+                if (windowFull && congestion.isStalled(now)) {
+                    ping();
+                }
+                try {
+                    deadline.await(turn, windowFull ? CongestionControl.PROBE_TIMEOUT : Long.MAX_VALUE, "read");
+                } catch (Libp2pException e) {
+                    // The stream may carry a relayed connection, which the interrupt of one of its users must not end.
+                    if (traffic == TrafficClass.BULK || !deadline.isUnlimited()) {
+                        throw e;
+                    }
+                    interrupted |= Thread.interrupted();
+                }
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new Libp2pException(Kind.CLOSED, "The thread was interrupted", e);
+        } finally {
+            queue.leave(traffic, turn);
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /// Sends a ping, and does not wait for the socket.
+    void ping() throws IOException {
+        lock.lock();
+        try {
+            paced = true;
+            appendPing(System.nanoTime());
+            if (!writing) {
+                writing = true;
+                Thread.startVirtualThread(this::writeRest);
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void appendPing(long now) throws IOException {
+        // Random, so that a peer that does not read cannot answer.
+        int id = ThreadLocalRandom.current().nextInt() & Integer.MAX_VALUE;
+        append(Frame.PING, Frame.SYN, 0, id, NONE, 0, 0);
+        congestion.probed(id, now);
+    }
+
+    /// Takes the response to a ping.
+    ///
+    /// @return its round trip in nanoseconds; 0 if no such ping is outstanding
+    long pong(int id, long now) {
+        lock.lock();
+        try {
+            queue.wake();
+            return congestion.answered(id, now);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -145,11 +220,15 @@ final class FrameWriter {
         write(false);
     }
 
+    private void requireOpen() throws IOException {
+        if (failure != null) {
+            throw new Libp2pException(Kind.CLOSED, "The connection is closed", failure);
+        }
+    }
+
     private void append(int type, int flags, int stream, int value, byte[] from, int offset, int size)
             throws IOException {
-        if (failure != null) {
-            throw new IOException("The connection is closed", failure);
-        }
+        requireOpen();
         int needed = length + Frame.HEADER + size;
         if (pending.length < needed) {
             grow(needed);
@@ -203,9 +282,7 @@ final class FrameWriter {
                 size = length;
                 pending = NONE;
                 length = 0;
-                if (waiting > 0) {
-                    room.signalAll();
-                }
+                queue.wake();
             } finally {
                 lock.unlock();
             }
@@ -230,7 +307,7 @@ final class FrameWriter {
             }
             pending = NONE;
             length = 0;
-            room.signalAll();
+            queue.wake();
             idle.signalAll();
         } finally {
             lock.unlock();

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -47,35 +46,39 @@ public final class YamuxSession implements Closeable {
     private final AtomicInteger nextId;
     private final AtomicInteger held = new AtomicInteger();
     private final LongAdder bytesIn = new LongAdder();
-    private volatile int pingValue = -1;
-    private volatile long pingSent;
-    private volatile long roundTripNanos;
+    private final Keepalive keepalive = new Keepalive();
+    private final Uplink uplink;
     private volatile boolean goneAway;
     private volatile IOException end;
 
     /// @param client whether this side dialled: its streams have odd numbers
     /// @param scope where streams and memory are counted
-    public YamuxSession(Wire wire, boolean client, YamuxConfig config, Scope scope, Owner owner) {
+    public YamuxSession(Wire wire, boolean client, YamuxConfig config, Scope scope, Uplink uplink, Owner owner) {
         this.wire = wire;
         this.client = client;
         this.config = config;
         this.scope = scope;
         this.owner = owner;
-        this.writer = new FrameWriter(wire, config.maxControl());
+        this.uplink = uplink;
+        this.writer = new FrameWriter(wire, config.maxControl(), uplink);
         this.nextId = new AtomicInteger(client ? 1 : 2);
-    }
-
-    YamuxConfig config() {
-        return config;
     }
 
     FrameWriter writer() {
         return writer;
     }
 
+    Uplink uplink() {
+        return uplink;
+    }
+
+    Keepalive keepalive() {
+        return keepalive;
+    }
+
     /// The last measured round trip; 0 if there is none yet.
     public long roundTripNanos() {
-        return roundTripNanos;
+        return keepalive.roundTrip();
     }
 
     public long bytesIn() {
@@ -103,7 +106,7 @@ public final class YamuxSession implements Closeable {
             giveBackStream();
             throw new Libp2pException(Kind.LIMIT, "All stream IDs of a connection are used up");
         }
-        var stream = new YamuxStream(this, id, scope, Frame.SYN);
+        var stream = new YamuxStream(this, id, scope, config.maxWindow(), Frame.SYN);
         streams.put(id, stream);
         if (end != null) {
             remove(stream);
@@ -115,7 +118,7 @@ public final class YamuxSession implements Closeable {
     /// Called before a stream's first frame: others refuse streams when too many wait for their acknowledgement.
     void beforeFirst(int id) throws Libp2pException {
         try {
-            if (!openings.tryAcquire(10, TimeUnit.SECONDS)) {
+            if (!openings.tryAcquire(30, TimeUnit.SECONDS)) {
                 throw new Libp2pException(
                         Kind.LIMIT, "The peer has not acknowledged %d streams".formatted(MAX_UNACKNOWLEDGED));
             }
@@ -165,21 +168,17 @@ public final class YamuxSession implements Closeable {
 
     /// Asks for an answer, which measures the round trip.
     ///
-    /// @param patienceNanos how old an unanswered ping may be before the peer is taken for dead
-    public void heartbeat(long patienceNanos) {
-        if (pingValue >= 0) {
-            if (System.nanoTime() - pingSent > patienceNanos) {
-                end(new Libp2pException(Kind.CLOSED, "The peer does not answer any more"));
-            }
-            return;
-        }
-        // Random, so that a peer that does not read cannot answer.
-        int value = ThreadLocalRandom.current().nextInt() & Integer.MAX_VALUE;
-        pingSent = System.nanoTime();
-        pingValue = value;
+    /// @param timeoutNanos how old an unanswered ping may be before the peer is taken for dead
+    public void heartbeat(long timeoutNanos) {
+        long now = System.nanoTime();
+        Keepalive.Step step = keepalive.next(timeoutNanos, bytesIn(), now);
         try {
-            resetAbandoned(pingSent);
-            writer.answer(Frame.PING, Frame.SYN, 0, value);
+            if (step == Keepalive.Step.CLOSE) {
+                end(new Libp2pException(Kind.CLOSED, "The peer does not answer any more"));
+            } else if (step == Keepalive.Step.PING) {
+                resetAbandoned(now);
+                writer.ping();
+            }
         } catch (IOException e) {
             end(e);
         }
@@ -249,9 +248,12 @@ public final class YamuxSession implements Closeable {
     private void ping(int flags, int value) throws IOException {
         if ((flags & Frame.SYN) != 0) {
             writer.answer(Frame.PING, Frame.ACK, 0, value);
-        } else if (value == pingValue) {
-            roundTripNanos = System.nanoTime() - pingSent;
-            pingValue = -1;
+            return;
+        }
+        long now = System.nanoTime();
+        long roundTrip = writer.pong(value, now);
+        if (roundTrip > 0) {
+            keepalive.answered(roundTrip, now);
         }
     }
 
@@ -304,7 +306,7 @@ public final class YamuxSession implements Closeable {
             writer.answer(Frame.WINDOW_UPDATE, Frame.RST, id, 0);
             return null;
         }
-        var stream = new YamuxStream(this, id, scope, Frame.ACK);
+        var stream = new YamuxStream(this, id, scope, config.maxWindow(), Frame.ACK);
         streams.put(id, stream);
         if (end != null) {
             remove(stream);
@@ -327,10 +329,6 @@ public final class YamuxSession implements Closeable {
         if (unacknowledged.remove(id) != null) {
             openings.release();
         }
-    }
-
-    void update(int id, int credit) throws IOException {
-        writer.control(Frame.WINDOW_UPDATE, 0, id, credit);
     }
 
     void reset(YamuxStream stream) {

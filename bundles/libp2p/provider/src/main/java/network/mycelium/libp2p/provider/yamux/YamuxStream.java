@@ -1,14 +1,15 @@
 package network.mycelium.libp2p.provider.yamux;
 
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Libp2pException.Kind;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.provider.channel.Wire;
 import network.mycelium.libp2p.provider.limits.Scope;
+import network.mycelium.libp2p.provider.yamux.StreamDeadline.Call;
 
 /// A stream of a session. Credit is given back as bytes are read, not as they come in, so a slow reader stops the peer
 /// and holds one window at most. The window doubles while it is emptied faster than four round trips.
@@ -40,15 +41,16 @@ public final class YamuxStream implements Wire {
     private boolean discarding;
     private long discardingSince;
     private IOException failure;
-    private final StreamDeadline patience = new StreamDeadline();
+    private final StreamDeadline deadline;
     private volatile Object attachment;
     private final StreamSlot place;
 
-    YamuxStream(YamuxSession session, int id, Scope scope, int firstFlags) {
+    YamuxStream(YamuxSession session, int id, Scope scope, int maxWindow, int firstFlags) {
         this.session = session;
         this.id = id;
         this.received = new ReceiveBuffer(scope);
-        this.window = new ReceiveWindow(scope, INITIAL_WINDOW, session.config().maxWindow());
+        this.window = new ReceiveWindow(scope, INITIAL_WINDOW, maxWindow);
+        this.deadline = new StreamDeadline(session.keepalive());
         this.firstFlags = firstFlags;
         this.outbound = firstFlags == Frame.SYN;
         this.unannounced = outbound;
@@ -98,8 +100,8 @@ public final class YamuxStream implements Wire {
     }
 
     /// How long calls may wait.
-    public StreamDeadline patience() {
-        return patience;
+    public StreamDeadline deadline() {
+        return deadline;
     }
 
     @Override
@@ -109,15 +111,14 @@ public final class YamuxStream implements Wire {
         int n;
         lock.lock();
         try {
-            for (long deadline = 0; received.size() == 0; ) {
+            for (Call call = deadline.begin(); received.size() == 0; ) {
                 if (failure != null) {
                     throw failed();
                 }
                 if (ended || discarding) {
                     return -1;
                 }
-                deadline = deadline == 0 ? patience.deadline() : deadline;
-                StreamDeadline.await(readable, deadline, "send");
+                call.await(readable, Long.MAX_VALUE, "send");
             }
             ring = received.ring();
             head = received.head();
@@ -144,7 +145,7 @@ public final class YamuxStream implements Wire {
             lock.unlock();
         }
         if (update > 0) {
-            session.update(id, update);
+            session.writer().control(Frame.WINDOW_UPDATE, 0, id, update);
         }
         return n;
     }
@@ -159,33 +160,43 @@ public final class YamuxStream implements Wire {
         }
     }
 
+    /// For protocol negotiation, which goes first.
     @Override
     public void write(byte[] in, int offset, int length) throws IOException {
+        write(TrafficClass.CONTROL, in, offset, length);
+    }
+
+    public void write(TrafficClass traffic, byte[] in, int offset, int length) throws IOException {
         announce();
-        int done = 0;
-        long deadline = patience.deadline();
-        while (done < length) {
+        Call call = deadline.begin();
+        int most = Math.min(MAX_DATA, session.uplink().maxFrame(traffic));
+        for (int done = 0; done < length; ) {
             int n;
             int flags;
             lock.lock();
             try {
                 while (failure == null && !finished && sendCredit <= 0) {
-                    StreamDeadline.await(writable, deadline, "read");
+                    call.await(writable, Long.MAX_VALUE, "read");
                 }
                 checkWritable();
-                n = (int) Math.min(Math.min(length - done, sendCredit), MAX_DATA);
+                n = (int) Math.min(Math.min(length - done, sendCredit), most);
                 sendCredit -= n;
-                flags = takeFirstFlags();
+                flags = firstFlags;
+                firstFlags = 0;
             } finally {
                 lock.unlock();
             }
+            int sent = 0;
             try {
-                session.writer().data(flags, id, in, offset + done, n, deadline);
-            } catch (SocketTimeoutException e) {
-                notSent(n, flags);
-                throw e;
+                sent = session.writer().data(traffic, flags, id, in, offset + done, n, call);
+            } finally {
+                if (sent < n) {
+                    notSent(n - sent, sent == 0 ? flags : 0);
+                }
             }
-            done += n;
+            done += sent;
+            call.progressed(sent);
+            session.uplink().throttle(traffic, sent);
         }
     }
 
@@ -216,12 +227,6 @@ public final class YamuxStream implements Wire {
         }
     }
 
-    private int takeFirstFlags() {
-        int flags = firstFlags;
-        firstFlags = 0;
-        return flags;
-    }
-
     /// A copy, so that its stack trace is the caller's.
     private IOException failed() {
         Kind kind = failure instanceof Libp2pException known ? known.kind() : Kind.CLOSED;
@@ -238,7 +243,7 @@ public final class YamuxStream implements Wire {
                 return;
             }
             finished = true;
-            flags = takeFirstFlags() | Frame.FIN;
+            flags = firstFlags | Frame.FIN;
             over = ended;
             writable.signalAll();
         } finally {

@@ -121,8 +121,8 @@ class TrimmingTest {
             peer.behave();
             await().until(() -> two.b.connections().size() == 1);
             peer.send(HostilePeer.frame(HostilePeer.GO_AWAY, 0, 0, 0));
-            // What the node asked it before is given up after ten seconds.
-            await().atMost(java.time.Duration.ofSeconds(30))
+            // What the node asked it before is given up after 20 seconds.
+            await().atMost(java.time.Duration.ofSeconds(60))
                     .until(() -> two.b.connections().isEmpty());
         }
     }

@@ -64,20 +64,20 @@ class FrameWriterTest {
     void a_stream_s_time_limit_holds_while_it_waits_for_a_stuck_socket() throws Exception {
         var wire = new StuckWire();
         var scope = new Scope(() -> "test", new Limits(10, 100, 1 << 20));
-        var session = new YamuxSession(wire, true, YamuxConfig.DEFAULT, scope, NOBODY);
+        var session = new YamuxSession(wire, true, YamuxConfig.DEFAULT, scope, new Uplink(), NOBODY);
         var streams = new YamuxStream[] {session.open(), session.open(), session.open(), session.open()};
         Thread first = Thread.startVirtualThread(() -> write(streams[0]));
         await().until(() -> wire.stuck);
         // Two frames fill what may be pending.
         write(streams[1]);
         write(streams[2]);
-        streams[3].patience().each(Duration.ofMillis(50));
+        streams[3].deadline().each(Duration.ofMillis(50));
         assertThatThrownBy(() -> streams[3].write(new byte[DATA], 0, DATA))
                 .isInstanceOf(SocketTimeoutException.class)
                 .hasMessageContaining("did not read in time");
 
         // It was not sent in part: the stream can still be used when the socket is free again.
-        streams[3].patience().each(Duration.ofSeconds(20));
+        streams[3].deadline().each(Duration.ofSeconds(20));
         wire.free.countDown();
         first.join();
         write(streams[3]);
@@ -113,7 +113,7 @@ class FrameWriterTest {
     void who_writes_does_not_wait_in_a_slow_socket_where_an_interrupt_would_close_it_for_all() throws Exception {
         var wire = new SlowWire();
         var scope = new Scope(() -> "test", new Limits(10, 100, 1 << 20));
-        var session = new YamuxSession(wire, true, YamuxConfig.DEFAULT, scope, NOBODY);
+        var session = new YamuxSession(wire, true, YamuxConfig.DEFAULT, scope, new Uplink(), NOBODY);
         YamuxStream stream = session.open();
         byte[] bytes = new byte[10_000];
         for (int i = 0; i < 20; i++) {

@@ -36,7 +36,8 @@ class ScriptedPeer implements Wire, YamuxSession.Owner, AutoCloseable {
 
     ScriptedPeer(int maxStreams, long maxMemory) {
         scope = new Scope(() -> "test", new Limits(10, 100_000, maxMemory));
-        session = new YamuxSession(this, false, new YamuxConfig(maxStreams, 1 << 20, 64 << 10), scope, this);
+        session = new YamuxSession(
+                this, false, new YamuxConfig(maxStreams, 1 << 20, 64 << 10), scope, new Uplink(), this);
     }
 
     ScriptedPeer() {

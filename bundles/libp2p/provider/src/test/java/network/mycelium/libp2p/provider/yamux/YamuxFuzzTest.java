@@ -45,7 +45,7 @@ class YamuxFuzzTest {
     };
 
     private static IOException feed(byte[] bytes, Scope scope) {
-        return new YamuxSession(new Canned(bytes), false, YamuxConfig.DEFAULT, scope, NOBODY).run();
+        return new YamuxSession(new Canned(bytes), false, YamuxConfig.DEFAULT, scope, new Uplink(), NOBODY).run();
     }
 
     private static Scope scope() {

@@ -14,15 +14,20 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.setting.Metatype;
+import network.mycelium.node.setting.UnusableSettings;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// `node:config` the settings of all components.
 @Component
 public final class ConfigCommands implements CommandGroup {
     private final Settings held;
     private final NodeSettings settings;
+
+    @Reference(policy = ReferencePolicy.DYNAMIC)
+    volatile List<UnusableSettings> reports = List.of();
 
     @Activate
     public ConfigCommands(@Reference Settings settings) {
@@ -66,6 +71,11 @@ public final class ConfigCommands implements CommandGroup {
         if (!arguments.has("--json")) {
             // The table has room for the beginning only.
             settings.problems(pid).forEach(problem -> out.println("problem: " + problem.text()));
+            reports.forEach(report -> report.unusable().forEach((setting, why) -> {
+                if (pid.isEmpty() || setting.startsWith(pid + "/")) {
+                    out.println("problem: %s: %s".formatted(setting, why));
+                }
+            }));
         }
         return table;
     }

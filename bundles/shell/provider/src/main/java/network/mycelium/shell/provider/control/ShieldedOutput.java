@@ -29,7 +29,8 @@ final class ShieldedOutput extends OutputStream {
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         try {
-            CompletableFuture.runAsync(() -> send(bytes, offset, length), writer).join();
+            CompletableFuture.runAsync(() -> send(bytes, offset, length), writer)
+                    .join();
         } catch (RejectedExecutionException e) {
             throw new IOException("the connection is closed", e);
         } catch (CompletionException e) {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.MessageCodec;
 import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.libp2p.core.wire.RequestServer;
@@ -59,7 +60,7 @@ final class AlertExchange implements AutoCloseable {
                 .limit(AlertMessage.getDescriptor(), "records", AlertRecords.MAX_ITEMS)
                 .limit(AlertMessage.getDescriptor(), "known", AlertRecords.MAX_ITEMS);
         var codec = new MessageCodec<>(MAX_MESSAGE, AlertMessage::toByteArray, parser::parse);
-        rpc = new RequestResponse<>(PROTOCOL, TIMEOUT, codec, codec);
+        rpc = new RequestResponse<>(PROTOCOL, TIMEOUT, codec, codec).trafficClass(TrafficClass.CONTROL);
         gossip = new AntiEntropy<>(
                 "alert records",
                 new AntiEntropy.Limits(2L * AlertRecords.MAX_RECORD, 1 << 20, 8),

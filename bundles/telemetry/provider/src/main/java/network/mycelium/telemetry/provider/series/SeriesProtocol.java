@@ -92,6 +92,7 @@ final class SeriesProtocol {
                         case REQUEST_NOT_SET -> throw new IllegalArgumentException("The request is empty.");
                     };
                 })
+                .bulkFor(SeriesRequest::hasReplicate)
                 .limitStreamsPerPeer(64)
                 .limitBuffers(MAX_RESPONSE, response -> Math.min(MAX_RESPONSE, response.getSerializedSize()))
                 .onInvalidRequest(SeriesProtocol::refusal)
