@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.bitswap.Arrival;
 import network.mycelium.ipfs.core.bitswap.Arrival.Verdict;
@@ -28,15 +28,22 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Fetches blocks from peers, as the [WantManager] decides. Each block is stored before a waiting caller receives it.
 /// Thread-safe.
 final class Downloads implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Downloads.class.getName());
 
+    /// Bytes that renew the timeout of a block. Fewer do not, or a peer could hold it with a byte now and then.
+    private static final int PROGRESS = 8 << 10;
+
     /// A block that somebody waits for, or that is being stored.
     private static final class Coming {
         private final CompletableFuture<byte[]> data = new CompletableFuture<>();
+        /// What has come meanwhile from the peers that were asked for it.
+        private final AtomicLong bytes = new AtomicLong();
+
         private int users;
         private boolean here;
     }
@@ -62,7 +69,7 @@ final class Downloads implements AutoCloseable {
         this.wake = wake;
     }
 
-    /// Waits for a block that is not here.
+    /// Waits for a block that is not here, and for longer while a peer that was asked for it keeps sending.
     Block get(Session session, Cid cid, Duration patience) throws IOException {
         Multihash hash = cid.hash();
         Coming block;
@@ -83,7 +90,8 @@ final class Downloads implements AutoCloseable {
             if (!block.data.isDone() && store.has(cid)) {
                 store.get(cid).ifPresent(found -> block.data.complete(found.data()));
             }
-            return new Block(cid, block.data.get(patience.toMillis(), TimeUnit.MILLISECONDS));
+            var deadline = ProgressDeadline.watching(patience, () -> block.bytes.get() / PROGRESS);
+            return new Block(cid, deadline.get(block.data));
         } catch (TimeoutException e) {
             throw new IOException(
                     "%s did not arrive within %s s: %s".formatted(cid, patience.toSeconds(), story(hash)), e);
@@ -113,6 +121,13 @@ final class Downloads implements AutoCloseable {
             }
         }
         tellPeers();
+    }
+
+    void prefer(Session session, Set<PeerId> peers) {
+        synchronized (this) {
+            manager.prefer(session, peers);
+        }
+        peers.forEach(finder::dial);
     }
 
     void expect(Session session, List<Cid> next) {
@@ -213,8 +228,9 @@ final class Downloads implements AutoCloseable {
         tellPeers();
     }
 
-    synchronized void heard(PeerId peer) {
-        manager.heard(peer, System.nanoTime());
+    synchronized void heard(PeerId peer, int bytes) {
+        manager.heard(peer, bytes, System.nanoTime());
+        coming.forEach((hash, block) -> block.bytes.addAndGet(manager.isAskedOf(hash, peer) ? bytes : 0));
     }
 
     synchronized boolean mayGive(PeerId peer) {

@@ -19,14 +19,14 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
 
-/// Finds the providers of a block and connects to them. The limits are eight concurrent lookups, and ten peers and ten
+/// Finds the providers of a block and connects to them. The limits are eight concurrent lookups, and ten peers and 30
 /// seconds for each. Thread-safe.
 final class Finder implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Finder.class.getName());
     private static final int MAX_SEARCHES = 8;
     private static final int MAX_PROVIDERS = 10;
     private static final int MAX_STORIES = 1_024;
-    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(10);
+    private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
 
     private final Host host;
     private final ContentRouting routing;
@@ -66,6 +66,13 @@ final class Finder implements AutoCloseable {
             tell(cid, "the provider lookup failed: " + e.getMessage());
         } finally {
             searches.remove(Thread.currentThread());
+        }
+    }
+
+    /// Connects to a peer in the background, if necessary.
+    void dial(PeerId peer) {
+        if (host.connection(peer).isEmpty()) {
+            reach(peer, List.of());
         }
     }
 

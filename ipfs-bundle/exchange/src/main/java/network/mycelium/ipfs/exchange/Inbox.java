@@ -97,7 +97,7 @@ final class Inbox implements ProtocolHandler {
                 try (var place = room.await(peer, asked ? length : Math.min(length, UNASKED), stream::reset)) {
                     counted.progress = bytes -> {
                         place.moved(bytes);
-                        downloads.heard(peer);
+                        downloads.heard(peer, bytes);
                     };
                     message = MessageReader.read(in, length, asked);
                     take(peer, message);

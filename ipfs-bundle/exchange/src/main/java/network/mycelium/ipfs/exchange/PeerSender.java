@@ -16,6 +16,7 @@ import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 
 /// Sends messages to one peer, one after the other, on a stream that is opened when it is needed and closed when it is
 /// not. It never dials. Thread-safe.
@@ -81,6 +82,7 @@ final class PeerSender {
 
     private void send(Message message, IntConsumer progress) throws IOException {
         Stream to = stream;
+        to.trafficClass(message.blocks().isEmpty() ? TrafficClass.DEFAULT : TrafficClass.BULK);
         for (byte[] piece : (to.protocol().equals(OLDEST) ? simple(message) : message).frame()) {
             for (int at = 0; at < piece.length; at += PIECE) {
                 int length = Math.min(PIECE, piece.length - at);

@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -16,6 +17,7 @@ import network.mycelium.ipfs.core.Hashes;
 import network.mycelium.ipfs.exchange.ImportedBlocks.Source;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.ipfs.store.Hold;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 
@@ -56,6 +58,13 @@ public final class Session implements BlockSession {
         this.hold = store.hold();
         this.imports = imports;
         this.origins = new OriginReader(imports, store, this::keep, patience);
+    }
+
+    /// Names peers that have the blocks. Others are asked only for what these lack, or when these stop sending.
+    public void prefer(Set<PeerId> peers) {
+        if (downloads != null) {
+            downloads.prefer(this, peers);
+        }
     }
 
     /// Waits for a peer that has the block, including one that connects later, until the session's timeout.

@@ -65,6 +65,17 @@ class ExchangeTest {
     }
 
     @Test
+    @Tag("slow")
+    void a_block_that_takes_longer_than_the_timeout_arrives_and_is_sent_once() throws IOException {
+        Block block = a.add(TestPeer.random(random, 1 << 20));
+        a.uplink.limit(80_000);
+        try (Session session = b.exchange.open(Duration.ofSeconds(10))) {
+            assertThat(session.get(block.cid())).isEqualTo(block);
+        }
+        assertThat(b.swarm.connection(a.id()).orElseThrow().bytesIn()).isLessThan(1_100_000);
+    }
+
+    @Test
     void a_peer_that_may_not_read_gives_blocks_and_gets_none() throws IOException {
         Block secret = a.add(TestPeer.random(random, 100));
         Block given = b.add(TestPeer.random(random, 100));

@@ -20,6 +20,7 @@ import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.libp2p.provider.yamux.Uplink;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.testing.Seeds;
 
@@ -37,6 +38,7 @@ final class TestPeer implements AutoCloseable {
         public void findProviders(Cid content, BiConsumer<PeerId, List<Multiaddr>> found) {}
     };
 
+    final Uplink uplink = new Uplink();
     final Swarm swarm;
     final BlockStore store;
     final Exchange exchange;
@@ -50,7 +52,7 @@ final class TestPeer implements AutoCloseable {
     TestPeer(Path folder, ContentRouting routing, Duration drain) throws IOException {
         byte[] seed = new byte[32];
         new SecureRandom().nextBytes(seed);
-        swarm = new Swarm(new NodeKey(seed), settings(drain), new PeerBook()).start();
+        swarm = new Swarm(new NodeKey(seed), settings(drain), new PeerBook(), uplink).start();
         swarm.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
         Path home = Files.createTempDirectory(folder, "peer");
         blocks = network.mycelium.storage.provider.blocks.BlockStore.open(

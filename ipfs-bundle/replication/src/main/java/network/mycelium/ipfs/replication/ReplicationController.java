@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.ipfs.replication.list.Root;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Layout;
@@ -29,8 +31,10 @@ final class ReplicationController {
     private static final int REFUSED = 10;
     /// Ticks in which it should have fetched something small.
     private static final int PATIENCE = 4;
-    /// Bytes for which it has a tick more.
-    private static final long PER_TICK = 64 << 20;
+    /// Bytes for which it has a tick more: what a slow, shared uplink carries. A fetch that stalls ends by itself.
+    private static final long PER_TICK = 1 << 20;
+    /// Content of this size is copied in turn, so that it leaves its origin once.
+    private static final long LARGE = 4 << 20;
 
     /// What should be asked of whom.
     record Plan(Map<PeerId, List<Cid>> keep, Map<PeerId, List<Cid>> leave) {
@@ -87,7 +91,7 @@ final class ReplicationController {
                 continue;
             }
             Placement placement = placement(root, members, threat, holdings(root, living, current));
-            for (PeerId peer : placement.fetch()) {
+            for (PeerId peer : fetchers(root, placement.fetch(), living)) {
                 Progress progress = coming.get(new Asked(root.cid(), peer));
                 if (progress == null || progress.last < tick) {
                     keep.computeIfAbsent(peer, any -> new ArrayList<>()).add(root.cid());
@@ -101,6 +105,19 @@ final class ReplicationController {
         }
         coming.keySet().retainAll(current);
         return new Plan(keep, leave);
+    }
+
+    /// Those who fetch now. The first replica of large content comes from the origin, and each replica feeds one more.
+    private List<PeerId> fetchers(Root root, List<PeerId> lacking, List<PeerId> living) {
+        if (root.bytes() < LARGE) {
+            return lacking;
+        }
+        long holders = living.stream().filter(root.held()::containsKey).count();
+        Map<Boolean, List<PeerId>> started = lacking.stream()
+                .collect(Collectors.partitioningBy(peer -> coming.containsKey(new Asked(root.cid(), peer))));
+        return Stream.concat(started.get(true).stream(), started.get(false).stream())
+                .limit(Math.max(started.get(true).size(), Math.max(1, holders - 1)))
+                .toList();
     }
 
     /// The placement of a root's replicas, which does not depend on the steward.

@@ -19,6 +19,7 @@ import network.mycelium.ipfs.replication.list.Wanted;
 import network.mycelium.ipfs.replication.placement.Candidate;
 import network.mycelium.ipfs.replication.placement.Layout;
 import network.mycelium.ipfs.replication.placement.PlacementRule;
+import network.mycelium.ipfs.replication.placement.Rank;
 import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.ipfs.replication.placement.Strategy;
 import network.mycelium.ipfs.replication.placement.Threat;
@@ -55,6 +56,50 @@ class ReplicationControllerTest {
 
     private static ReplicationController controller(int number) {
         return new ReplicationController(peer(number), Strategy.PERIODIC, Layout.EVEN, any -> PlacementRule.NONE);
+    }
+
+    /// Content of 100 MB, whose steward is the first of three members.
+    private static final class LargeCopy {
+        private final List<Candidate> members = IntStream.range(0, 3)
+                .mapToObj(i -> new Candidate(peer(i), 1, 1L << 30, 0, 0, "", peer(0), 0))
+                .toList();
+        private final Cid cid = root(1);
+        private final Map<PeerId, Held> held = new HashMap<>(Map.of(peer(0), new Held(0, true)));
+        private final ReplicationController steward = new ReplicationController(
+                Rank.controller(cid, members.stream().map(Candidate::peer).toList())
+                        .orElseThrow(),
+                Strategy.PERIODIC,
+                Layout.EVEN,
+                any -> PlacementRule.NONE);
+
+        /// @return who was asked to fetch
+        private Set<PeerId> tick(Outcome answer) {
+            steward.tick();
+            var root = new Root(cid, Map.of(peer(0), new Wanted(StorageClass.STANDARD, 100_000_000)), held);
+            Set<PeerId> asked =
+                    steward.plan(List.of(root), members, Threat.NONE).keep().keySet();
+            asked.forEach(peer -> steward.answered(peer, cid, answer));
+            return asked;
+        }
+    }
+
+    @Test
+    void large_content_leaves_its_origin_once_even_if_that_takes_half_an_hour() {
+        var copy = new LargeCopy();
+        Set<PeerId> first = copy.tick(Outcome.LATER);
+        assertThat(first).hasSize(1);
+        for (int tick = 0; tick < 60; tick++) {
+            assertThat(copy.tick(Outcome.LATER)).isEqualTo(first);
+        }
+        first.forEach(peer -> copy.held.put(peer, new Held(0, false)));
+        assertThat(copy.tick(Outcome.LATER)).hasSize(1).doesNotContainAnyElementsOf(first);
+    }
+
+    @Test
+    void the_next_member_fetches_large_content_when_the_first_declines() {
+        var copy = new LargeCopy();
+        Set<PeerId> first = copy.tick(Outcome.NO_ROOM);
+        assertThat(copy.tick(Outcome.LATER)).hasSize(1).doesNotContainAnyElementsOf(first);
     }
 
     /// Each node sees others die a little later or earlier, so several believe to be the steward.

@@ -1,7 +1,6 @@
 package network.mycelium.ipfs.core.bitswap;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,8 +10,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
@@ -31,6 +29,7 @@ final class SessionWants {
     private final SequencedMap<Multihash, Cid> expected = new LinkedHashMap<>();
     private final Map<Source, Integer> misses = new LinkedHashMap<>();
     private final Map<Multihash, Integer> ahead = new HashMap<>();
+    private Set<PeerId> preferred = Set.of();
     private long aheadBytes;
     /// The bytes that its next blocks probably have.
     private int leaf = 1 << 20;
@@ -84,8 +83,22 @@ final class SessionWants {
         return cid.codec() == Multicodec.RAW.code() ? leaf : node;
     }
 
-    Collection<Source> sources() {
-        return misses.keySet();
+    void prefer(Set<PeerId> peers) {
+        preferred = Set.copyOf(peers);
+    }
+
+    boolean prefers(Source source) {
+        return preferred.contains(source.peer());
+    }
+
+    /// Who is asked for its blocks: only the preferred ones while one of them is available.
+    List<Source> sources(long now) {
+        List<Source> awake = new ArrayList<>(misses.keySet());
+        awake.removeIf(source -> source.rests(now));
+        if (awake.stream().anyMatch(this::prefers)) {
+            awake.removeIf(source -> !prefers(source));
+        }
+        return awake;
     }
 
     void had(Source source) {
@@ -100,17 +113,9 @@ final class SessionWants {
         misses.remove(source);
     }
 
-    static Stream<Source> all(Set<SessionWants> sessions, Predicate<Source> those) {
-        return sessions.stream()
-                .flatMap(session -> session.sources().stream())
-                .distinct()
-                .filter(those);
-    }
-
     /// Who has room and would not take much longer than the fastest, for whom it may be better to wait.
     Source withRoom(int size, long now) {
-        List<Source> awake = new ArrayList<>(sources());
-        awake.removeIf(source -> source.rests(now));
+        List<Source> awake = sources(now);
         long fastest =
                 awake.stream().mapToLong(source -> source.expected(size)).min().orElse(0);
         return awake.stream()

@@ -26,6 +26,7 @@ final class Source {
     private static final double WINDOW_SECONDS = 0.25;
     /// Smaller blocks tell of the round trip, and not of the rate.
     private static final int TELLING = 16 << 10;
+    private static final long FLOW_GAP = 10 * SECOND;
     private static final double FIRST_RATE = 8 << 20;
     private static final double LEAST_RATE = 1 << 10;
 
@@ -42,6 +43,8 @@ final class Source {
     private long heard;
     private long lastAsked = Long.MIN_VALUE / 2;
     private long lastBlock;
+    private long progressAt = Long.MIN_VALUE / 2;
+    private int flowed;
     private int strikes;
     private int lies;
     private long restsUntil = Long.MIN_VALUE;
@@ -61,12 +64,14 @@ final class Source {
 
     boolean hasRoom(int size) {
         long window = Math.clamp((long) (rate * WINDOW_SECONDS), LEAST_WINDOW, MOST_WINDOW);
-        return asked.isEmpty() || inFlight + size <= window && asked.size() < MAX_ASKED;
+        // A second block keeps a slow link busy while the first is verified and stored.
+        return asked.size() < 2 || inFlight + size <= window && asked.size() < MAX_ASKED;
     }
 
     void ask(Want want, int size, long now) {
         if (asked.isEmpty()) {
             heard = now;
+            progressAt = now;
         }
         Integer before = asked.put(want.cid().hash(), size);
         inFlight += size - (before == null ? 0 : before);
@@ -94,10 +99,13 @@ final class Source {
     void delivered(int size, long askedAt, long now) {
         long took = Math.max(1, now - Math.max(askedAt, lastBlock));
         lastBlock = now;
+        progressAt = now;
         strikes = 0;
         if (size >= TELLING) {
             double sample = (double) size / took * SECOND;
-            rate = Math.max(LEAST_RATE, rate + (sample - rate) / 4);
+            // A lower sample is averaged as time per byte, so that a slow link is known after one block.
+            double next = sample < rate ? 1 / (0.75 / rate + 0.25 / sample) : rate + (sample - rate) / 4;
+            rate = Math.max(LEAST_RATE, next);
         } else {
             answered(now - askedAt);
         }
@@ -121,6 +129,21 @@ final class Source {
     double silence(long now) {
         long limit = roundTrip < 0 ? 2 * SECOND : Math.clamp(8 * roundTrip, SECOND, 5 * SECOND);
         return asked.isEmpty() ? 0 : (double) (now - heard) / limit;
+    }
+
+    /// Bytes of a large message came from it.
+    void received(int bytes, long now) {
+        heard = now;
+        flowed += bytes;
+        if (flowed >= TELLING) {
+            flowed = 0;
+            progressAt = now;
+        }
+    }
+
+    /// Whether it keeps sending, or was asked a moment ago. A pause of a busy peer does not end that; a trickle does.
+    boolean isSending(long now) {
+        return now - progressAt <= FLOW_GAP;
     }
 
     boolean isAsked() {

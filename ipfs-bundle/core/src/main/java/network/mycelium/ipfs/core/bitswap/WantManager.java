@@ -53,6 +53,7 @@ public final class WantManager<S> {
         if (!knows(peer) && !blocklist.has(peer, now)) {
             var source = new Source(peer);
             sources.put(peer, source);
+            sessions.values().stream().filter(of -> of.prefers(source)).forEach(of -> of.had(source));
             sought.forEach(wanted -> askWhether(source, wanted, now));
         }
     }
@@ -68,6 +69,13 @@ public final class WantManager<S> {
         }
     }
 
+    /// These peers have the session's blocks. Others are asked only for what they lack, or when they stop sending.
+    public void prefer(S session, Set<PeerId> peers) {
+        SessionWants of = sessions.computeIfAbsent(session, any -> new SessionWants());
+        of.prefer(peers);
+        sources.values().stream().filter(of::prefers).forEach(of::had);
+    }
+
     /// Somebody waits for a block.
     public void want(S session, Cid cid, long now) {
         SessionWants of = sessions.computeIfAbsent(session, any -> new SessionWants());
@@ -78,7 +86,7 @@ public final class WantManager<S> {
         wanted.urgent = true;
         if (urgent.add(wanted) && wanted.source == null) {
             place(wanted, now);
-        } else if (wanted.source != null && now > wanted.due) {
+        } else if (wanted.isOverdue(now)) {
             overtake(wanted, now);
         }
     }
@@ -119,11 +127,17 @@ public final class WantManager<S> {
     }
 
     /// Bytes come from a peer.
-    public void heard(PeerId peer, long now) {
+    public void heard(PeerId peer, int bytes, long now) {
         Source source = sources.get(peer);
         if (source != null) {
-            source.heard(now);
+            source.received(bytes, now);
         }
+    }
+
+    /// Whether a peer was asked for a block, so that its bytes bring the block closer.
+    public boolean isAskedOf(Multihash hash, PeerId peer) {
+        Wanted wanted = wants.get(hash);
+        return wanted != null && wanted.is(sources.get(peer), Answer.ASKED_FOR_IT);
     }
 
     /// A peer said whether it has a block.
@@ -143,7 +157,7 @@ public final class WantManager<S> {
             wanted.sessions.forEach(session -> session.had(source));
             if (!wanted.is(source, Answer.ASKED_FOR_IT)) {
                 wanted.replies.put(source, new Reply(Answer.HAVE, now));
-                if (wanted.source == null || now > wanted.due) {
+                if (wanted.source == null || wanted.isOverdue(now)) {
                     askFor(source, wanted, now);
                 }
             }
@@ -203,12 +217,13 @@ public final class WantManager<S> {
     /// Looks for peers that are silent or slow; call it ten times a second while something is wanted.
     public void tick(long now) {
         for (Source source : List.copyOf(sources.values())) {
-            if (source.silence(now) > (sources.size() > 1 ? 1 : 5)) {
+            if (source.silence(now) > (sources.size() > 1 ? 1 : 5)
+                    && wants.values().stream().noneMatch(one -> one.source == source && one.isComing(now))) {
                 giveUp(source, now);
             }
         }
         for (Wanted wanted : List.copyOf(urgent)) {
-            if (wanted.source != null && now > wanted.due) {
+            if (wanted.isOverdue(now)) {
                 overtake(wanted, now);
             }
         }
@@ -229,16 +244,7 @@ public final class WantManager<S> {
     }
 
     private void seekOn(Wanted wanted, long now) {
-        boolean open = false;
-        for (Map.Entry<Source, Reply> each : wanted.replies.entrySet()) {
-            if (each.getValue().answer() == Answer.ASKED_WHETHER) {
-                if (now - each.getValue().at() > each.getKey().patience()) {
-                    each.setValue(new Reply(Answer.SILENT, now));
-                } else {
-                    open = true;
-                }
-            }
-        }
+        boolean open = wanted.awaitsAnswer(now);
         if (!wanted.urgent) {
             if (!open) {
                 settle(wanted, null);
@@ -319,13 +325,7 @@ public final class WantManager<S> {
         urgent.remove(wanted);
         sought.remove(wanted);
         toFind.remove(wanted.cid);
-        wanted.replies.forEach((source, reply) -> {
-            if (source == giver || reply.answer() == Answer.HAVE) {
-                source.settled(hash);
-            } else {
-                source.cancel(wanted.cid);
-            }
-        });
+        wanted.withdraw(giver);
         recent.add(hash);
         if (recent.size() > MAX_RECENT) {
             recent.remove(recent.iterator().next());

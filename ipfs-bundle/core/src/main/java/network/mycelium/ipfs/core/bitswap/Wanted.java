@@ -61,6 +61,41 @@ final class Wanted {
         return reply != null && reply.answer() == answer;
     }
 
+    /// Whether others may be asked as well. A preferred source is waited for as long as it keeps sending.
+    boolean isOverdue(long now) {
+        return source != null && now > due && !isComing(now);
+    }
+
+    boolean isComing(long now) {
+        return source != null
+                && source.isSending(now)
+                && sessions.stream().anyMatch(session -> session.prefers(source));
+    }
+
+    /// Nobody is asked for it any more.
+    ///
+    /// @param giver who need not be told, or null
+    void withdraw(Source giver) {
+        replies.forEach((asked, reply) -> {
+            if (asked == giver || reply.answer() == Answer.HAVE) {
+                asked.settled(cid.hash());
+            } else {
+                asked.cancel(cid);
+            }
+        });
+    }
+
+    /// Takes those for silent that have not said in time whether they have it.
+    ///
+    /// @return whether somebody may still say so
+    boolean awaitsAnswer(long now) {
+        replies.replaceAll(
+                (asked, reply) -> reply.answer() == Answer.ASKED_WHETHER && now - reply.at() > asked.patience()
+                        ? new Reply(Answer.SILENT, now)
+                        : reply);
+        return replies.values().stream().anyMatch(reply -> reply.answer() == Answer.ASKED_WHETHER);
+    }
+
     /// As large as others of the session.
     int size() {
         return sessions.iterator().next().size(cid);
@@ -76,7 +111,9 @@ final class Wanted {
                 .filter(entry -> entry.getValue().answer() == Answer.HAVE)
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(HashSet::new));
-        SessionWants.all(sessions, source -> !source.rests(now) && !replies.containsKey(source))
+        sessions.stream()
+                .flatMap(session -> session.sources(now).stream())
+                .filter(source -> !replies.containsKey(source))
                 .forEach(some::add);
         if (some.isEmpty() && all.size() == 1) {
             all.stream().filter(only -> !replies.containsKey(only)).forEach(some::add);

@@ -74,6 +74,42 @@ class WantManagerTest {
         assertThat(network.read(cids(), 300)).isLessThan(30);
     }
 
+    private static final long SECOND = 1_000_000_000;
+
+    /// Peer 2 is preferred and was asked for a block; peer 1 has it too.
+    private static WantManager<String> preferringTheSecond() {
+        var manager = new WantManager<String>();
+        manager.connected(Peers.id(1), 0);
+        manager.connected(Peers.id(2), 0);
+        manager.prefer("a", Set.of(Peers.id(2)));
+        manager.want("a", Peers.cid(1), 0);
+        assertThat(manager.takeNews(Peers.id(2))).extracting(Want::type).containsExactly(Want.Type.BLOCK);
+        return manager;
+    }
+
+    @Test
+    void nothing_is_requested_again_while_a_slow_preferred_peer_keeps_sending_between_pauses() {
+        WantManager<String> manager = preferringTheSecond();
+        for (int second = 1; second < 60; second++) {
+            if (second % 5 == 0) {
+                manager.heard(Peers.id(2), 50_000, second * SECOND);
+            }
+            manager.tick(second * SECOND);
+            assertThat(manager.withNews()).as("second %d", second).isEmpty();
+        }
+    }
+
+    @Test
+    void others_are_asked_when_a_preferred_peer_only_trickles() {
+        WantManager<String> manager = preferringTheSecond();
+        for (int second = 1; second < 12; second++) {
+            manager.heard(Peers.id(2), 10, second * SECOND);
+            manager.tick(second * SECOND);
+        }
+        manager.received(Peers.id(1), new Presence(Peers.cid(1), true), 13 * SECOND);
+        assertThat(manager.takeNews(Peers.id(1))).extracting(Want::type).containsExactly(Want.Type.BLOCK);
+    }
+
     @Test
     void sessions_that_want_the_same_block_share_it() {
         var manager = new WantManager<String>();

@@ -27,7 +27,7 @@ record NodeCommands(RpcNode node) {
     /// The version of Kubo's repository, which this node does not have. Kubo's tools compare it with their own.
     private static final String REPO_VERSION = "18";
 
-    private static final Duration PING_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration PING_TIMEOUT = Duration.ofSeconds(10);
 
     List<Endpoint> all() {
         return List.of(

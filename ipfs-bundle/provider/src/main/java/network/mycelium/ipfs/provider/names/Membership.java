@@ -19,7 +19,7 @@ final class Membership {
         void replicate(Cid root) throws IOException;
     }
 
-    private static final Duration START = Duration.ofSeconds(10);
+    private static final Duration START = Duration.ofSeconds(60);
 
     private final BooleanSupplier isInNetwork;
     private Optional<Member> member = Optional.empty();

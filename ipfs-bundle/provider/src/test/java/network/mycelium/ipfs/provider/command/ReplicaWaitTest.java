@@ -24,12 +24,12 @@ class ReplicaWaitTest {
     }
 
     @Test
-    void it_fails_once_nothing_is_sent() {
+    void it_fails_once_the_holders_had_twice_as_long_to_pass_it_on() {
         assertThatThrownBy(() -> waiting.await(1_000, () -> {
                     sent.addAndGet(++attempts < 3 ? 400 : 0);
                     throw new IOException("timeout " + attempts);
                 }))
-                .hasMessage("timeout 3");
+                .hasMessage("timeout 7");
     }
 
     @Test

@@ -88,8 +88,10 @@ public final class LocalReplicas {
     /// Fetches what is missing, and keeps all.
     ///
     /// @param most bytes that may come; who wants it said so
-    void fetch(Cid root, PeerId owner, long most) throws IOException {
+    /// @param from the holders to ask first
+    void fetch(Cid root, PeerId owner, long most, Set<PeerId> from) throws IOException {
         try (Session session = exchange.open(PATIENCE)) {
+            session.prefer(from);
             store.pins().add(root, FOR + owner, true, new Bounded(session, root, most));
         }
     }

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -41,6 +43,8 @@ public final class ReplicaStore implements AutoCloseable {
     private static final int MAX_COMING = 4096;
     /// Ticks in a row at which nobody wants a replica, until it goes.
     private static final int UNWANTED = 2;
+    /// Failed fetches of a root after which this node declines it once, so that the steward asks another.
+    private static final int MAX_FAILURES = 3;
 
     private final LocalReplicas local;
     private final SharedList list;
@@ -51,6 +55,7 @@ public final class ReplicaStore implements AutoCloseable {
     private final QuotaUsage kept = new QuotaUsage();
     private final QuotaUsage coming = new QuotaUsage();
     private final Map<Cid, Integer> unwanted = new HashMap<>();
+    private final Map<Cid, Integer> failures = new ConcurrentHashMap<>();
     private final Semaphore fetches = new Semaphore(FETCHES);
     private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("replica ", 0).factory());
@@ -133,6 +138,7 @@ public final class ReplicaStore implements AutoCloseable {
         List<Root> roots = list.ask(Pages::roots);
         Map<Cid, Integer> holders = new HashMap<>();
         roots.forEach(root -> holders.put(root.cid(), root.held().size()));
+        failures.keySet().retainAll(holders.keySet());
         reads.tick(root -> holders.getOrDefault(root, 1));
         roots.forEach(root -> look(root.cid()));
         Map<Cid, Charge> here = kept.all();
@@ -205,6 +211,9 @@ public final class ReplicaStore implements AutoCloseable {
             if (coming.of(cid).isPresent() || coming.count() >= MAX_COMING) {
                 return Outcome.LATER;
             }
+            if (failures.remove(cid, MAX_FAILURES)) {
+                return Outcome.NO_ROOM;
+            }
             Optional<PeerId> owner = root.wanted().keySet().stream()
                     .filter(peer -> hasRoom(peer, root.bytes()))
                     .findFirst();
@@ -240,10 +249,12 @@ public final class ReplicaStore implements AutoCloseable {
         try {
             fetches.acquire();
             allowed = true;
-            local.fetch(root, charge.owner(), charge.bytes());
+            local.fetch(root, charge.owner(), charge.bytes(), sources(root));
+            failures.remove(root);
             kept.put(root, charge);
             look(root);
         } catch (IOException e) {
+            failures.merge(root, 1, Integer::sum);
             LOG.log(Level.INFO, "The replica of {0} is not stored here yet: {1}", root, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -254,6 +265,18 @@ public final class ReplicaStore implements AutoCloseable {
             coming.remove(root);
             changed.run();
         }
+    }
+
+    /// The live holders of replicas, so that the origin's uplink is spared; the origin if there are none.
+    private Set<PeerId> sources(Cid root) {
+        Map<PeerId, Held> held =
+                new HashMap<>(list.ask(pages -> pages.root(root)).held());
+        held.keySet().retainAll(surroundings.living().keySet());
+        held.remove(list.self());
+        if (!held.values().stream().allMatch(Held::pinned)) {
+            held.values().removeIf(Held::pinned);
+        }
+        return held.keySet();
     }
 
     /// How many replicas this node keeps for others.

@@ -18,14 +18,14 @@ public final class BlobProtocol {
     /// The most bytes of one request.
     static final int MAX_LENGTH = 1 << 20;
 
-    /// How long the other side may take for one message.
-    static final Duration PATIENCE = Duration.ofSeconds(5);
+    /// How long the other side may send nothing of a message that is due.
+    static final Duration PATIENCE = Duration.ofSeconds(15);
 
     /// How long a request waits for more of a file.
     static final Duration WAIT = Duration.ofSeconds(1);
 
-    /// How long a message may take from its first byte on, with the bytes that follow it.
-    static final int MESSAGE_PATIENCES = 6;
+    /// How long a message may take from its first byte on, beside the time for its bytes.
+    static final int MESSAGE_PATIENCES = 2;
 
     static final int MAX_CHUNKS = 32 * 1024;
     private static final long MAX_FILE = Integer.MAX_VALUE;

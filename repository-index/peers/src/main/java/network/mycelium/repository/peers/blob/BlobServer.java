@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
+import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
 import network.mycelium.repository.peers.blob.BlobProtocol.Request;
@@ -23,10 +24,13 @@ public final class BlobServer implements ProtocolHandler {
     private static final int PIECE = 64 * 1024;
     private static final int MAX_GIVEN = 32;
     private static final int MAX_GIVEN_TO_ONE = 4;
-    /// How long a member may take for the bytes of one request.
+    /// How long a member may take for one request, beside the time for its bytes.
     private static final Duration LIMIT = BlobProtocol.PATIENCE.multipliedBy(BlobProtocol.MESSAGE_PATIENCES);
 
     private static final Duration SILENCE = BlobProtocol.PATIENCE.multipliedBy(2);
+
+    /// A member that reads more slowly loses its slot.
+    private static final int MIN_BYTES_PER_SECOND = 2 << 10;
 
     /// Where the files are.
     public interface Shelf {
@@ -67,6 +71,7 @@ public final class BlobServer implements ProtocolHandler {
 
     private void give(Stream stream, Request request, Optional<Transfer> coming) throws IOException {
         stream.timeout(SILENCE);
+        stream.trafficClass(request.length() > 0 ? TrafficClass.BULK : TrafficClass.DEFAULT);
         if (coming.isPresent()) {
             give(stream, request, coming.get());
         } else {
@@ -122,7 +127,7 @@ public final class BlobServer implements ProtocolHandler {
             if (n < 0) {
                 return;
             }
-            long left = LIMIT.toNanos() - (System.nanoTime() - begin);
+            long left = LIMIT.plusSeconds(done / MIN_BYTES_PER_SECOND).toNanos() - (System.nanoTime() - begin);
             if (left <= 0) {
                 throw new SocketTimeoutException("The peer reads the response too slowly");
             }

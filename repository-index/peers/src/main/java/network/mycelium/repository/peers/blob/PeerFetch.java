@@ -134,6 +134,7 @@ final class PeerFetch {
                         throw new IOException("stopped within a chunk");
                     }
                     incoming.add(piece, n);
+                    transfer.received(this, n);
                     part -= n;
                 }
             }

@@ -28,6 +28,13 @@ public final class Transfer implements AutoCloseable {
     /// Asks nobody for more.
     static final int NOTHING = -1;
 
+    /// A source that has sent so many times more than another takes over that one's last chunks.
+    private static final int MUCH_FASTER = 4;
+    /// A source that is sending has stalled after so many times `hurry`; a busy node pauses for seconds.
+    private static final int STALLED = 8;
+    /// A source below 2 KiB a second does not count as sending.
+    private static final long NANOS_PER_BYTE = TimeUnit.SECONDS.toNanos(1) / 2048;
+
     /// What is left to do for somebody who asks one source.
     enum Prospect {
         /// All is here.
@@ -43,11 +50,15 @@ public final class Transfer implements AutoCloseable {
     /// @param given what the source gave to others
     private record Offer(BitSet has, BitSet given) {}
 
+    /// How many bytes a source has sent, and when the last ones.
+    private record Flow(long bytes, long at) {}
+
     private final List<Chunk> chunks;
     private final int[] offsets;
     private final Path partial;
     private final FileChannel kept;
     private final long hurryNanos;
+    private final long began = System.nanoTime();
     private final BitSet here = new BitSet();
     /// What each source has; null until it has said so.
     private final Map<Object, Offer> sources = new HashMap<>();
@@ -56,6 +67,7 @@ public final class Transfer implements AutoCloseable {
     /// Whom each chunk was asked of, and since when.
     private final Map<Integer, List<Object>> asked = new HashMap<>();
     private final long[] askedAt;
+    private final Map<Object, Flow> flows = new HashMap<>();
 
     /// @param chunks with their digests
     /// @param partial where it is kept as it comes
@@ -215,11 +227,27 @@ public final class Transfer implements AutoCloseable {
         long now = System.nanoTime();
         for (Map.Entry<Integer, List<Object>> entry : asked.entrySet()) {
             int i = entry.getKey();
-            if (has.get(i) && now - askedAt[i] > hurryNanos && !entry.getValue().contains(source)) {
+            if (has.get(i)
+                    && now - askedAt[i] > hurryNanos
+                    && entry.getValue().stream()
+                            .noneMatch(other -> other.equals(source) || keepsUp(other, source, now))) {
                 return i;
             }
         }
         return NOTHING;
+    }
+
+    /// Whether a source is sending, and another would gain little by sending the same.
+    private boolean keepsUp(Object source, Object other, long now) {
+        Flow flow = flows.get(source);
+        return flow != null
+                && now - flow.at < STALLED * hurryNanos
+                && flows.getOrDefault(other, flow).bytes <= MUCH_FASTER * flow.bytes
+                && flow.bytes >= (now - began) / NANOS_PER_BYTE;
+    }
+
+    synchronized void received(Object source, int bytes) {
+        flows.merge(source, new Flow(bytes, System.nanoTime()), (old, more) -> new Flow(old.bytes + bytes, more.at));
     }
 
     /// For a chunk that a source sends.
