@@ -106,8 +106,8 @@ class StoresIT {
         assertThat(store.entries()).isEqualTo(20);
         assertThat(store.open()).isTrue();
         assertThat(store.quota()).isEqualTo(Blocks.Options.DEFAULT.quota());
-        assertThat(reserved()).isEqualTo(Blocks.Options.DEFAULT.quota());
-        assertThatThrownBy(() -> stores(bundle).blocks("huge", new Blocks.Options(1L << 60)))
+        assertThat(reserved()).isBetween(1L, store.bytes() + (1 << 20));
+        assertThatThrownBy(() -> admin.quota("stores.operated", "blocks", 1L << 60))
                 .isInstanceOf(StorageFullException.class)
                 .hasMessageContaining("takes 1 EiB of disk, and");
         admin.quota("stores.operated", "blocks", 5 << 20);

@@ -14,15 +14,22 @@ import network.mycelium.files.SteadyFile;
 /// A directory of the file system.
 public final class FolderDisk implements Disk {
     private final Path folder;
+    private final Runnable changed;
 
-    private FolderDisk(Path folder) {
+    private FolderDisk(Path folder, Runnable changed) {
         this.folder = folder;
+        this.changed = changed;
     }
 
     /// Makes the directory if it is not there.
     public static FolderDisk at(Path folder) throws IOException {
+        return at(folder, () -> {});
+    }
+
+    /// @param changed called when files were created or removed, here or below
+    public static FolderDisk at(Path folder, Runnable changed) throws IOException {
         AtomicFiles.createFolders(folder);
-        return new FolderDisk(folder);
+        return new FolderDisk(folder, changed);
     }
 
     @Override
@@ -70,6 +77,7 @@ public final class FolderDisk implements Disk {
                 interrupted |= Thread.interrupted();
                 try {
                     AtomicFiles.sync(folder);
+                    changed.run();
                     return;
                 } catch (ClosedChannelException e) {
                     interrupted = true;
@@ -84,7 +92,7 @@ public final class FolderDisk implements Disk {
 
     @Override
     public Disk folder(String name) throws IOException {
-        return at(folder.resolve(name));
+        return at(folder.resolve(name), changed);
     }
 
     private record FolderFile(SteadyFile file) implements DiskFile {

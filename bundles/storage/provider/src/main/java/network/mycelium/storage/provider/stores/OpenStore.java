@@ -33,13 +33,13 @@ sealed interface OpenStore {
     /// Gives the files as they are now, while they are written to.
     void copyTo(FileTaker taker) throws IOException;
 
-    static OpenStore log(StoreFolder folder, long quota, LongSupplier salts) throws IOException {
-        return new OfRecords(SegmentedLog.open(FolderDisk.at(folder.path()), quota, salts));
+    static OpenStore log(StoreFolder folder, long quota, LongSupplier salts, Runnable changed) throws IOException {
+        return new OfRecords(SegmentedLog.open(FolderDisk.at(folder.path(), changed), quota, salts));
     }
 
-    static OpenStore blocks(StoreFolder folder, long quota, LongSupplier salts) throws IOException {
-        return new OfBlocks(
-                BlockStore.open(FolderDisk.at(folder.path()), folder.path().resolve("index"), quota, salts));
+    static OpenStore blocks(StoreFolder folder, long quota, LongSupplier salts, Runnable changed) throws IOException {
+        return new OfBlocks(BlockStore.open(
+                FolderDisk.at(folder.path(), changed), folder.path().resolve("index"), quota, salts));
     }
 
     /// A log.

@@ -1,5 +1,8 @@
 package network.mycelium.storage.provider.stores;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import network.mycelium.node.resources.Reservation;
@@ -8,57 +11,69 @@ import network.mycelium.node.resources.Resources;
 import network.mycelium.node.resources.ResourcesException;
 import network.mycelium.storage.StorageFullException;
 
-/// What a store may take of the node's disk, reserved while it is open: so all quotas together promise no more
-/// than there is. Used under the lock of the registry.
+/// The disk space that an open store reserves: what it uses, or the quota that an operator has set for it. The quota
+/// that a bundle gives its store is only a limit. Few stores reach it, and together they exceed a small disk.
+/// Thread-safe.
 final class ReservedQuota implements AutoCloseable {
-    private static final long SMALL_DISK = 4L << 30;
-    private static final int SMALL_SHARE = 64;
+    private static final Logger LOG = System.getLogger(ReservedQuota.class.getName());
 
     private final StoreFolder folder;
     private final Resources resources;
     /// Null while nothing is reserved.
     private Reservation reservation;
+    private long operatorQuota;
+    private boolean warned;
+    private boolean closed;
 
-    ReservedQuota(StoreFolder folder, Resources resources) {
+    /// @param operatorQuota 0 if there is none
+    ReservedQuota(StoreFolder folder, Resources resources, long operatorQuota) {
         this.folder = folder;
         this.resources = resources;
+        this.operatorQuota = operatorQuota;
     }
 
-    /// What a store reserves. The quotas that bundles give their logs are limits that they rarely reach, and a few of
-    /// them exceed a small disk, on which such a log therefore reserves only a share.
-    ///
-    /// @param disk the size of the file system; 0 if it is unknown
-    static long bytes(StoreFolder.Description store, long disk) {
-        boolean shared = disk > 0 && disk < SMALL_DISK && store.kind().equals("log") && store.operatorQuota() == 0;
-        return shared ? Math.min(store.quota(), disk / SMALL_SHARE) : store.effective();
-    }
-
-    /// Of a store that holds something already: it opens in any case, for what is there must be had.
-    void takeOrWarn(long quota) {
+    /// Follows the size of the store's files. Never fails: only a full disk stops a store.
+    synchronized void update() {
+        if (closed) {
+            return;
+        }
         try {
-            take(quota);
-        } catch (StorageFullException e) {
-            System.getLogger(ReservedQuota.class.getName())
-                    .log(Level.WARNING, "opened all the same, and the disk may be full first: {0}", e.getMessage());
+            reserve(operatorQuota > 0 ? operatorQuota : Math.max(1, folder.bytes()));
+            warned = false;
+        } catch (ResourcesException e) {
+            LOG.log(warned ? Level.DEBUG : Level.WARNING, "the disk may be full soon: {0}", e.getMessage());
+            warned = true;
+        } catch (IOException | UncheckedIOException | IllegalStateException e) {
+            LOG.log(Level.DEBUG, "the reservation follows with the next segment", e);
         }
     }
 
+    /// @param quota 0 for none
     /// @throws StorageFullException if it is more than what is free; then all stays as it was
-    void take(long quota) {
-        Map<Resource, Long> disk = Map.of(Resource.DISK, quota);
+    synchronized void operatorQuota(long quota) {
         try {
-            if (reservation == null) {
-                reservation = resources.reserve("store " + folder.name() + " of " + folder.bundle(), disk);
-            } else {
-                reservation.change(disk);
+            if (quota > 0) {
+                reserve(quota);
             }
         } catch (ResourcesException e) {
             throw new StorageFullException(folder.title() + " cannot have its quota: " + e.getMessage(), e);
         }
+        operatorQuota = quota;
+        update();
+    }
+
+    private void reserve(long bytes) throws ResourcesException {
+        Map<Resource, Long> disk = Map.of(Resource.DISK, bytes);
+        if (reservation == null) {
+            reservation = resources.reserve("store " + folder.name() + " of " + folder.bundle(), disk);
+        } else {
+            reservation.change(disk);
+        }
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         if (reservation != null) {
             reservation.close();
         }

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.storage.StorageException;
+import network.mycelium.storage.StorageFullException;
+import network.mycelium.storage.provider.disk.Failures;
 import network.mycelium.storage.provider.disk.FileTaker;
 import network.mycelium.storage.provider.disk.FolderDisk;
 
@@ -209,6 +211,12 @@ record StoreFolder(Path root, String bundle, String name) {
     }
 
     StorageException failed(String what, Exception cause) {
+        if (cause instanceof IOException failure && Failures.isFull(failure)) {
+            return new StorageFullException(
+                    "%s %s, because the disk of %s is full. Free some space, and try again."
+                            .formatted(title(), what, root),
+                    cause);
+        }
         return new StorageException(
                 "%s %s: %s. Look after the files in %s, and try again.".formatted(title(), what, cause, path()), cause);
     }

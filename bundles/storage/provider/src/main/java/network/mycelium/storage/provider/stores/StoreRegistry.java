@@ -3,7 +3,6 @@ package network.mycelium.storage.provider.stores;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -65,38 +64,30 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
         this.resources = resources;
     }
 
-    /// The size of the file system that has the stores, or will have them.
-    private long diskBytes() {
-        Path existing = root.toAbsolutePath();
-        while (!Files.exists(existing)) {
-            existing = existing.getParent();
-        }
-        return existing.toFile().getTotalSpace();
-    }
-
     private static String key(StoreFolder folder) {
         return folder.bundle() + "/" + folder.name();
     }
 
     private interface Opening {
-        OpenStore open(StoreFolder folder, long quota) throws IOException;
+        OpenStore open(StoreFolder folder, long quota, Runnable changed) throws IOException;
     }
 
     /// @param inBackups see [network.mycelium.storage.Log.Options]
     OpenStore log(Object owner, String bundle, String title, String name, long quota, boolean inBackups) {
-        return open(owner, new StoreFolder(root, bundle, name), title, "log", quota, (folder, effective) -> {
+        return open(owner, new StoreFolder(root, bundle, name), title, "log", quota, (folder, effective, changed) -> {
             if (!inBackups) {
                 BackupMarks.never(folder.path());
             }
-            return OpenStore.log(folder, effective, random::nextLong);
+            return OpenStore.log(folder, effective, random::nextLong, changed);
         });
     }
 
     OpenStore blocks(Object owner, String bundle, String title, String name, long quota) {
-        return open(owner, new StoreFolder(root, bundle, name), title, "blocks", quota, (folder, effective) -> {
-            BackupMarks.cache(folder.path());
-            return OpenStore.blocks(folder, effective, random::nextLong);
-        });
+        return open(
+                owner, new StoreFolder(root, bundle, name), title, "blocks", quota, (folder, effective, changed) -> {
+                    BackupMarks.cache(folder.path());
+                    return OpenStore.blocks(folder, effective, random::nextLong, changed);
+                });
     }
 
     private synchronized OpenStore open(
@@ -124,13 +115,7 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
                 cleaned = true;
             }
             var described = new StoreFolder.Description(kind, quota, before.operatorQuota());
-            var reserved = new ReservedQuota(folder, resources.get());
-            long bytes = ReservedQuota.bytes(described, diskBytes());
-            if (before.kind().isEmpty()) {
-                reserved.take(bytes);
-            } else {
-                reserved.takeOrWarn(bytes);
-            }
+            var reserved = new ReservedQuota(folder, resources.get(), before.operatorQuota());
             return open(owner, folder, title, described, opening, reserved);
         } catch (IOException e) {
             throw folder.failed("cannot be opened", e);
@@ -152,7 +137,8 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
         OpenStore store = null;
         try {
             folder.describe(described);
-            store = opening.open(folder, described.effective());
+            store = opening.open(folder, described.effective(), reserved::update);
+            reserved.update();
             open.put(key(folder), new Held(owner, title, store, reserved));
             return store;
         } finally {
@@ -292,7 +278,7 @@ public final class StoreRegistry implements StoreAdmin, StoreMaintenance {
             var after = new StoreFolder.Description(before.kind(), before.quota(), bytes);
             Held held = open.get(key(folder));
             if (held != null && after.effective() > 0) {
-                held.quota().take(after.effective());
+                held.quota().operatorQuota(bytes);
                 held.store().quota(after.effective());
             }
             folder.describe(after);

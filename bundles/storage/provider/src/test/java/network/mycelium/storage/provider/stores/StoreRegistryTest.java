@@ -201,21 +201,39 @@ class StoreRegistryTest {
     }
 
     @Test
-    void quotas_together_promise_no_more_than_the_disk_has() {
+    void a_store_reserves_what_it_uses_and_not_the_quota_of_its_bundle() {
+        var disk = new TestDisk(10 << 20);
+        registry = new StoreRegistry(temp, disk::resources);
+        one = new BundleStores(registry, "network.one", "network.one 1.0.0");
+        one.blocks("capsules", new Blocks.Options(1 << 30)).put(new byte[1]);
+        Log log = one.log("raft", new Log.Options(32 << 20));
+        assertThat(disk.used()).isLessThan(1 << 20);
+        for (int i = 0; i < 6; i++) {
+            log.append(new byte[1 << 20]);
+        }
+        assertThat(disk.used()).isBetween(4L << 20, 8L << 20);
+        // Only a full disk stops a store.
+        for (int i = 0; i < 6; i++) {
+            log.append(new byte[1 << 20]);
+        }
+        assertThat(one.log("another", new Log.Options(512 << 20)).append(new byte[1]))
+                .isEqualTo(1);
+    }
+
+    @Test
+    void an_operators_quota_is_reserved_whole_or_refused() {
         var disk = new TestDisk(10 << 20);
         registry = new StoreRegistry(temp, disk::resources);
         one = new BundleStores(registry, "network.one", "network.one 1.0.0");
         one.log("raft", new Log.Options(6 << 20)).append(new byte[] {1});
-        assertThatThrownBy(() -> one.blocks("big", new Blocks.Options(5 << 20)))
-                .isInstanceOf(StorageFullException.class)
-                .hasMessageContaining("5242880 wanted, 4194304 free");
-        assertThat(temp.resolve("network.one/big")).doesNotExist();
 
         registry.quota("network.one", "raft", 9 << 20);
         assertThat(disk.used()).isEqualTo(9 << 20);
         assertThatThrownBy(() -> registry.quota("network.one", "raft", 11 << 20))
                 .isInstanceOf(StorageFullException.class);
         assertThat(registry.stores().getFirst().quota()).isEqualTo(9 << 20);
+        registry.quota("network.one", "raft", 0);
+        assertThat(disk.used()).isLessThan(1 << 20);
         one.close("raft");
         assertThat(disk.used()).isZero();
     }
@@ -223,6 +241,7 @@ class StoreRegistryTest {
     @Test
     void what_is_stored_opens_though_its_quota_does_not_fit() {
         one.log("raft", new Log.Options(6 << 20)).append(new byte[] {1});
+        registry.quota("network.one", "raft", 6 << 20);
         registry.deactivate();
         registry = new StoreRegistry(temp, new TestDisk(1 << 20)::resources);
         one = new BundleStores(registry, "network.one", "network.one 1.0.0");
