@@ -10,6 +10,7 @@
   <description>Epochs of a guest's state, between it and its backup, without input and output.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>

@@ -41,7 +41,7 @@ class CloudImageIT {
     @BeforeAll
     static void deployable() throws Exception {
         begun = Instant.now();
-        network = Qemus.hosts(temp, 1);
+        network = new ContainerNetwork(temp, 1);
         node = network.nodes.getFirst();
         node.send("component", "load", "containers").ok();
     }

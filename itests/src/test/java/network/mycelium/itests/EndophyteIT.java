@@ -57,7 +57,7 @@ class EndophyteIT {
     @BeforeAll
     static void deployed() throws Exception {
         begun = Instant.now();
-        network = Qemus.hosts(temp, 3);
+        network = new ContainerNetwork(temp, 3);
         direct(network.nodes.getFirst(), "spores", "--set", "grace.seconds=4");
         network.push("guest");
         // The guest checks each of these pages twice a second, and changes a quarter of them.

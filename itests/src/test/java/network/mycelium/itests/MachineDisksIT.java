@@ -47,7 +47,7 @@ class MachineDisksIT {
     @BeforeAll
     static void deployable() throws Exception {
         begun = Instant.now();
-        network = Qemus.hosts(temp, NAMES.size());
+        network = new ContainerNetwork(temp, NAMES.size());
         // Only operators open a console on another node, and any node may be the one that survives.
         network.network.operators(network.nodes, "node1", "node2");
         direct(network.nodes.getFirst(), "spores");

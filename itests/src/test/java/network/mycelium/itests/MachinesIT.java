@@ -48,7 +48,7 @@ class MachinesIT {
     @BeforeAll
     static void deployable() throws Exception {
         begun = Instant.now();
-        network = Qemus.hosts(temp, 3);
+        network = new ContainerNetwork(temp, 3);
         for (int i = 0; i < 3; i++) {
             TRACES.add(network.host(i).traces());
         }

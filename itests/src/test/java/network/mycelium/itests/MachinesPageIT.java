@@ -38,7 +38,7 @@ class MachinesPageIT {
 
     @Test
     void whoever_follows_the_page_sees_what_it_shows() throws Exception {
-        try (var hosts = Qemus.hosts(temp, NAMES.size())) {
+        try (var hosts = new ContainerNetwork(temp, NAMES.size())) {
             network = hosts;
             prepare();
             var reader = new PageReader();

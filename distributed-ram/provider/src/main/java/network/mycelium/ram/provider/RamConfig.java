@@ -22,8 +22,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     String throttle() default "";
 
     @AttributeDefinition(
-            description = "Milliseconds without a response after which the standby takes over a VM. Raise it on busy"
-                    + " hosts, and use the same value on all nodes",
+            description = "Least milliseconds without a response after which the standby takes over a VM. Slow"
+                    + " responses and pauses of the host extend that to up to 3 s. Use the same value on all nodes",
             min = "100",
             max = "10000")
     int failure_timeout_millis() default FAILURE_TIMEOUT_MILLIS;

@@ -43,12 +43,11 @@ public final class Pair {
     private static final long ASLEEP = 100_000;
     /// Before a fence that was refused is asked for again.
     private static final long AGAIN = 100_000;
-    /// A link that loses something is silent for some trips, until it was sent again.
-    private static final long TRIPS = 6;
-    /// The other is never given more time than that.
-    private static final long MOST_PATIENCE = 1_000_000;
+
     /// After a pause of this side. If each pause restarted a long timeout, a busy host would get the fence too late.
     private static final long MOST_LISTENING = 1_000_000;
+
+    private static final long NEVER = Long.MIN_VALUE / 2;
 
     private enum State {
         TOGETHER,
@@ -77,7 +76,7 @@ public final class Pair {
         void end();
     }
 
-    private final long patience;
+    private final FailureTimeout timeout;
     private final BooleanSupplier isUsable;
     private final Effects effects;
     private State state = State.TOGETHER;
@@ -86,8 +85,6 @@ public final class Pair {
     private boolean isNews;
     /// When the last question was put that the other answered by "together".
     private long answered;
-    /// How long answers take: the longest of late, which fades.
-    private long trip;
 
     /// When the guest was last given away.
     private long given = Long.MIN_VALUE;
@@ -95,7 +92,7 @@ public final class Pair {
     /// Since when this side has been running: after a freeze or CPU starvation, it listens first.
     private long awake = Long.MIN_VALUE / 2;
 
-    private long ticked = Long.MIN_VALUE / 2;
+    private long ticked = NEVER;
     private long lastAsk = Long.MIN_VALUE / 2;
     private long lastHeard = Long.MIN_VALUE;
     private long notBefore = Long.MIN_VALUE;
@@ -103,11 +100,11 @@ public final class Pair {
     /// Until when the winner keeps the fence.
     private long keepsFence = Long.MAX_VALUE;
 
-    /// @param patience the timeout for the other side, on a low-latency link
+    /// @param timeout for the other side, on a low-latency link between idle hosts
     /// @param answered a time at which the other surely had not gone on; [Long#MIN_VALUE] if none is known
     /// @param isUsable whether a guest can resume from this side's state
-    public Pair(long patience, long answered, BooleanSupplier isUsable, Effects effects) {
-        this.patience = patience;
+    public Pair(long timeout, long answered, BooleanSupplier isUsable, Effects effects) {
+        this.timeout = new FailureTimeout(timeout);
         this.answered = answered;
         this.isLate = answered == Long.MIN_VALUE;
         this.isUsable = isUsable;
@@ -165,6 +162,9 @@ public final class Pair {
             keepsFence = Long.MAX_VALUE;
             effects.giveFence();
         }
+        if (ticked != NEVER) {
+            timeout.ran(now - ticked, now);
+        }
         awake = now - ticked > ASLEEP ? now : awake;
         ticked = now;
         if (state != State.TOGETHER && state != State.ASKS_FENCE) {
@@ -188,8 +188,8 @@ public final class Pair {
     }
 
     private boolean isSilent(long now) {
-        long timeout = Math.max(patience, Math.min(TRIPS * trip, MOST_PATIENCE));
-        return now - answered >= timeout && now - awake >= Math.min(timeout, MOST_LISTENING);
+        long limit = timeout.get(now);
+        return now - answered >= limit && now - awake >= Math.min(limit, MOST_LISTENING);
     }
 
     /// The other asks.
@@ -222,7 +222,7 @@ public final class Pair {
             case TOGETHER -> {
                 isLate = false;
                 answered = Math.max(answered, answer.number());
-                trip = Math.max(ticked - answer.number(), trip * 7 / 8);
+                timeout.responded(ticked - answer.number(), ticked);
             }
             case HERE -> end();
             case NOTHING -> {

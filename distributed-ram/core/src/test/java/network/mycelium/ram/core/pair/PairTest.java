@@ -11,7 +11,7 @@ class PairTest {
     private static final long TIMEOUT = 3_000 * MILLI;
 
     private final List<Long> fenceRequests = new ArrayList<>();
-    private final Pair pair = new Pair(TIMEOUT, 0, () -> true, new Recorder());
+    private Pair pair = new Pair(TIMEOUT, 0, () -> true, new Recorder());
     private long now;
 
     private final class Recorder implements Pair.Effects {
@@ -52,5 +52,42 @@ class PairTest {
         run(0, 100);
         run(5_000, 7_000);
         assertThat(fenceRequests).containsExactly(6_000L);
+    }
+
+    /// The other side responds to each request after a delay.
+    private void respond(long fromMillis, long toMillis, long delayMillis) {
+        for (long time = fromMillis; time <= toMillis; time += 50) {
+            run(time, time + 40);
+            pair.receive(new Answer((time - delayMillis) * MILLI, Answer.Standing.TOGETHER));
+        }
+    }
+
+    @Test
+    void the_timeout_stays_short_between_idle_hosts() {
+        pair = new Pair(400 * MILLI, 0, () -> true, new Recorder());
+        respond(0, 10_000, 0);
+        run(10_050, 20_000);
+        assertThat(fenceRequests).containsExactly(10_400L);
+    }
+
+    @Test
+    void a_slow_response_extends_the_timeout_for_minutes() {
+        pair = new Pair(400 * MILLI, 0, () -> true, new Recorder());
+        respond(0, 1_000, 0);
+        respond(1_050, 1_300, 300);
+        respond(1_350, 20_000, 0);
+        run(20_050, 20_900);
+        respond(20_950, 300_000, 0);
+        run(300_050, 310_000);
+        assertThat(fenceRequests).containsExactly(300_400L);
+    }
+
+    @Test
+    void after_its_own_pause_a_side_allows_the_other_one_such_a_pause() {
+        pair = new Pair(400 * MILLI, 0, () -> true, new Recorder());
+        respond(0, 1_000, 0);
+        respond(3_000, 30_000, 0);
+        run(30_050, 40_000);
+        assertThat(fenceRequests).containsExactly(33_000L);
     }
 }
