@@ -56,7 +56,7 @@ import org.osgi.service.metatype.annotations.Designate;
 public final class Engine {
     private static final Logger LOG = System.getLogger(Engine.class.getName());
     /// For a machine under load.
-    private static final Duration OPENING = Duration.ofMinutes(1);
+    private static final Duration OPENING = Duration.ofMinutes(5);
 
     /// What a node has that can run containers.
     public record Parts(Runtime runtime, NodeNetwork network) {}

@@ -17,7 +17,7 @@ import network.mycelium.node.command.Access;
 /// A member that may have images, reached by the connection that there is.
 record OtherMember(Host host, NetworkIdentity identity, PeerId peer) implements Member {
     /// One that is silent for longer is not waited for.
-    static final Duration SILENCE = Duration.ofSeconds(20);
+    static final Duration SILENCE = Duration.ofSeconds(30);
 
     /// All that live, but for this node.
     static List<OtherMember> all(Host host, NetworkIdentity identity, Presence presence) {

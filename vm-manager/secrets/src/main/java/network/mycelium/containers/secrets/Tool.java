@@ -5,13 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import network.mycelium.support.deadline.ProcessTimeout;
 
 /// Programs of this machine, such as `mount`. What is secret is written to their input, never into their words, which
 /// all users see.
 public final class Tool {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    public static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int MAX_ANSWER = 64 << 10;
 
     private Tool() {}
@@ -21,24 +21,19 @@ public final class Tool {
     }
 
     /// @return what it wrote
-    /// @throws IOException with what it wrote, if it failed, is not there or took more than a minute
+    /// @throws IOException with what it wrote, if it failed, is not there or made no progress for a minute
     public static String run(List<String> command, byte[] input) throws IOException {
-        return run(command, input, PATIENCE);
+        return run(command, input, new ProcessTimeout(TIMEOUT));
     }
 
     /// As [#run(List, byte[])], with another timeout.
-    public static String run(List<String> command, byte[] input, Duration longest) throws IOException {
+    public static String run(List<String> command, byte[] input, ProcessTimeout timeout) throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(Map.of("LC_ALL", "C"));
         Process process = builder.start();
-        var late = new AtomicBoolean();
         // It may be silent for ever: then its end is what ends the reading.
-        var _ = process.onExit()
-                .orTimeout(longest.toMillis(), TimeUnit.MILLISECONDS)
-                .exceptionally(e -> {
-                    late.set(true);
-                    return process.destroyForcibly();
-                });
+        BooleanSupplier late = timeout.enforce(process);
+
         try (var out = process.getInputStream()) {
             try (var in = process.getOutputStream()) {
                 in.write(input);
@@ -47,8 +42,9 @@ public final class Tool {
             }
             String answer = new String(out.readNBytes(MAX_ANSWER), StandardCharsets.UTF_8).strip();
             process.waitFor();
-            if (late.get()) {
-                throw new IOException("%s timed out after %d s".formatted(command.getFirst(), longest.toSeconds()));
+            if (late.getAsBoolean()) {
+                throw new IOException("%s timed out: no progress for %d s"
+                        .formatted(command.getFirst(), timeout.timeout().toSeconds()));
             }
             if (process.exitValue() != 0) {
                 throw new IOException("%s: %s".formatted(String.join(" ", command), answer));

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.containers.secrets.Mounts;
 import network.mycelium.containers.secrets.Tool;
+import network.mycelium.support.deadline.ProcessTimeout;
 
 /// The named volumes of this node. Each is a file system in a sparse file, so that it has a hard size limit, can be
 /// encrypted, and leaves nothing behind. Thread-safe.
@@ -301,7 +302,10 @@ public final class VolumeStore {
     public void export(String name, Optional<byte[]> key, Path target) throws IOException {
         if (Files.exists(folder.resolve(name).resolve(RAW))) {
             String image = folder.resolve(name).resolve(IMAGE).toString();
-            Tool.run(List.of("cp", "--sparse=always", image, target.toString()), new byte[0], Duration.ofDays(1));
+            Tool.run(
+                    List.of("cp", "--sparse=always", image, target.toString()),
+                    new byte[0],
+                    new ProcessTimeout(Duration.ofDays(1)));
             return;
         }
         Duration longest = isUsed(name) ? Snapshot.LONGEST : Duration.ofDays(1);

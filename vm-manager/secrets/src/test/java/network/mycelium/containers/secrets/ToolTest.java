@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import network.mycelium.support.deadline.ProcessTimeout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -14,9 +15,10 @@ class ToolTest {
     @Test
     @Timeout(300)
     void ends_a_program_that_says_nothing() {
-        assertThatThrownBy(() -> Tool.run(List.of("sleep", "1000"), new byte[0], Duration.ofSeconds(1)))
+        assertThatThrownBy(() ->
+                        Tool.run(List.of("sleep", "1000"), new byte[0], new ProcessTimeout(Duration.ofSeconds(1))))
                 .isInstanceOf(IOException.class)
-                .hasMessage("sleep timed out after 1 s");
+                .hasMessage("sleep timed out: no progress for 1 s");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.deploy;
 
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -12,6 +13,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.run.LocalDeployments;
+import network.mycelium.support.deadline.Polling;
 
 /// Waits until a deployment serves, and tells how far it is.
 ///
@@ -22,7 +24,8 @@ public record RolloutWait(
         Function<Deployment, Optional<ServiceView>> services,
         Consumer<String> progress,
         LongSupplier nanos) {
-    private static final long LOOK = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration FIRST_POLL = Duration.ofMillis(50);
+    private static final Duration LAST_POLL = Duration.ofSeconds(1);
     /// Until then only the replicas are polled, because reading all reports would take CPU time from their start.
     private static final long FAST_START = TimeUnit.MILLISECONDS.toNanos(900);
 
@@ -35,6 +38,7 @@ public record RolloutWait(
         long begun = nanos.getAsLong();
         long placed = begun;
         String said = "";
+        var polling = new Polling(FIRST_POLL, LAST_POLL);
         while (true) {
             long serving = serving(deployment);
             int wanted = wanted(deployment);
@@ -43,7 +47,7 @@ public record RolloutWait(
             }
             long now = nanos.getAsLong();
             if (now - begun < FAST_START && seconds > 0) {
-                pause(LOOK / 10);
+                pause(FIRST_POLL.toNanos() / 10);
                 continue;
             }
             throwIfBack(deployment, directive);
@@ -75,7 +79,7 @@ public record RolloutWait(
             if (now - begun > TELL) {
                 said = tell(said, "%d of %d replicas are ready. %s".formatted(serving, wanted, problems));
             }
-            pause(LOOK);
+            pause(polling.interval().toNanos());
         }
     }
 

@@ -21,8 +21,10 @@ import network.mycelium.support.rate.Backoff;
 /// thread-safe.
 final class JobPlanner {
     static final Duration HEARTBEAT = Duration.ofSeconds(10);
-    /// An attempt is lost after this time without a heartbeat.
+    /// An attempt is lost after at least this time without a heartbeat.
     static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private static final Duration MAX_TIMEOUT = Duration.ofMinutes(30);
     /// A clock that is set back by less repeats no run. A larger change is a correction, as in Vixie cron.
     static final Duration CORRECTION = Duration.ofHours(3);
 
@@ -133,7 +135,7 @@ final class JobPlanner {
                                 : new Seen(attempt.beat(), at.nanos()))
                 .age(at.nanos());
         if (!attempt.node().equals(node)) {
-            return quiet.compareTo(TIMEOUT) >= 0 ? run.with(attempt.lost("its node is unreachable")) : run;
+            return quiet.compareTo(timeout(attempt)) >= 0 ? run.with(attempt.lost("its node is unreachable")) : run;
         }
         return switch (at.local().getOrDefault(attempt.id(), new Outcome.Lost("its node was restarted"))) {
             case Outcome.Pending _ -> quiet.compareTo(HEARTBEAT) >= 0 ? run.with(attempt.beaten()) : run;
@@ -145,6 +147,12 @@ final class JobPlanner {
             case Outcome.NotStarted _ -> run.without(attempt);
             case Outcome.Lost(String reason) -> run.with(attempt.lost(reason));
         };
+    }
+
+    /// As long as the attempt has run, which is what repeating it would cost.
+    private static Duration timeout(Attempt attempt) {
+        long worked = Math.min(attempt.beat(), Integer.MAX_VALUE) * HEARTBEAT.toSeconds();
+        return Duration.ofSeconds(Math.clamp(worked, TIMEOUT.toSeconds(), MAX_TIMEOUT.toSeconds()));
     }
 
     /// The mark of this node's clock. Marks far in its future belong to a clock that is or was wrong.

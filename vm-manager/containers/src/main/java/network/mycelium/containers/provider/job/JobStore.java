@@ -28,7 +28,7 @@ public final class JobStore {
     private static final Logger LOG = System.getLogger(JobStore.class.getName());
     /// A node that has missed a removal must still find the record, or it would run the job again.
     private static final Duration RETENTION = Duration.ofDays(7);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final int PAGE = 256;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)

@@ -28,7 +28,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class Reach {
     static final String PROTOCOL = "/mycelium/container/1";
     /// For the first word of either side.
-    static final Duration ANSWER = Duration.ofSeconds(10);
+    static final Duration ANSWER = Duration.ofSeconds(30);
 
     private static final Logger LOG = System.getLogger(Reach.class.getName());
 

@@ -21,7 +21,7 @@ import network.mycelium.support.thread.Uninterruptible;
 final class CopyServer {
     private static final Logger LOG = System.getLogger(CopyServer.class.getName());
     private static final Duration BEAT = Duration.ofSeconds(1);
-    /// A disk that takes longer for one request counts as failed.
+    /// A disk that takes longer for one request counts as failed, as does a link that brings nothing of it.
     private static final Duration LONGEST_REQUEST = Duration.ofSeconds(30);
     private static final Duration FIRST_REQUEST = Duration.ofSeconds(30);
     private static final long IDLE = Long.MIN_VALUE;
@@ -37,7 +37,7 @@ final class CopyServer {
     private final InputStream in;
     private final ReentrantLock sending = new ReentrantLock();
     private final ControlLoop heartbeat = ControlLoop.adaptive("volume-heartbeat", BEAT, this::beat);
-    /// When the present request began to arrive, by [System#nanoTime].
+    /// When the last bytes of the present request arrived, by [System#nanoTime].
     private volatile long busySince = IDLE;
     /// Whether a request has arrived since the last beat.
     private volatile boolean progressed;
@@ -105,8 +105,12 @@ final class CopyServer {
         heartbeat.wakeAfter(BEAT);
         // Delimited.body would collect it in pieces, and copy these.
         byte[] message = new byte[size];
-        if (in.readNBytes(message, 0, size) < size) {
-            throw new EOFException("a request is truncated");
+        for (int at = 0; at < size; busySince = System.nanoTime()) {
+            int count = in.read(message, at, size - at);
+            if (count < 0) {
+                throw new EOFException("a request is truncated");
+            }
+            at += count;
         }
         return MirrorCodec.request(message, stream.peer().toString());
     }

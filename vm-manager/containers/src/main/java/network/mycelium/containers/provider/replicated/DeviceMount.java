@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.replicated;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -12,12 +13,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
-import network.mycelium.containers.machines.disk.BlockDevice;
 import network.mycelium.containers.machines.disk.DiskServer;
 import network.mycelium.containers.secrets.Tool;
 import network.mycelium.containers.volumes.VolumeImage;
+import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.deadline.ProcessTimeout;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// A block device of this process as a mounted file system: ext4 on a loop device, on a file that
 /// qemu-storage-daemon serves by FUSE from an NBD socket.
@@ -28,7 +30,7 @@ final class DeviceMount implements AutoCloseable {
     static final String DAEMON = "qemu-storage-daemon";
     private static final Logger LOG = System.getLogger(DeviceMount.class.getName());
     private static final Duration START = Duration.ofSeconds(30);
-    private static final Duration RESIZE = Duration.ofHours(6);
+    private static final ProcessTimeout RESIZE = new ProcessTimeout(Duration.ofHours(6));
     private static final String SOCKET = "nbd";
     private static final String FILE = "device";
     private static final String PID = "pid";
@@ -48,13 +50,13 @@ final class DeviceMount implements AutoCloseable {
 
     private final Path run;
     private final Path mounted;
-    private final BlockDevice device;
+    private final MirroredDevice device;
     private DiskServer server;
     private Process daemon;
     private boolean isMounted;
     private Path data;
 
-    private DeviceMount(Path run, Path mounted, BlockDevice device) {
+    private DeviceMount(Path run, Path mounted, MirroredDevice device) {
         this.run = run;
         this.mounted = mounted;
         this.device = device;
@@ -74,7 +76,7 @@ final class DeviceMount implements AutoCloseable {
     ///
     /// @param runtime has a short path, and is for the files of all mounts of this node
     /// @param image the local copy behind the device
-    static DeviceMount open(Path runtime, Path mounted, BlockDevice device, Path image, Optional<byte[]> key)
+    static DeviceMount open(Path runtime, Path mounted, MirroredDevice device, Path image, Optional<byte[]> key)
             throws IOException {
         Path run = Files.createTempDirectory(Files.createDirectories(runtime), "");
         var mount = new DeviceMount(run, mounted, device);
@@ -114,15 +116,26 @@ final class DeviceMount implements AutoCloseable {
                         run.resolve(PID).toString())
                 .redirectErrorStream(true)
                 .redirectOutput(run.resolve(OUTPUT).toFile()));
-        long begun = System.nanoTime();
         // It writes that file when its export is mounted.
-        while (!Files.exists(run.resolve(PID))) {
-            if (!daemon.isAlive() || System.nanoTime() - begun > START.toNanos()) {
+        ProgressDeadline.Wait settled = new Polling(Duration.ofMillis(5), Duration.ofMillis(100))
+                .until(() -> Files.exists(run.resolve(PID)) || !daemon.isAlive());
+        try {
+            if (!new ProcessTimeout(START).await(daemon.toHandle(), settled) || !daemon.isAlive()) {
                 throw new IOException("%s did not start: %s"
                         .formatted(DAEMON, Files.readString(run.resolve(OUTPUT)).strip()));
             }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("Interrupted while %s started".formatted(DAEMON));
         }
+    }
+
+    /// Runs a program that waits for the device's writes. A slow uplink takes minutes for a full cache.
+    private void write(String... command) throws IOException {
+        Tool.run(
+                List.of(command),
+                new byte[0],
+                new ProcessTimeout(Tool.TIMEOUT, () -> device.bytesWritten() + device.flushes()));
     }
 
     /// The kernel kills the daemon when the thread that started it ends. A pipe or socket would not do: it stays open
@@ -149,7 +162,7 @@ final class DeviceMount implements AutoCloseable {
     private void mount() throws IOException {
         Files.createDirectories(mounted);
         isMounted = true;
-        Tool.run(List.of("sh", "-c", MOUNT, "sh", run.resolve(FILE).toString(), mounted.toString()));
+        write("sh", "-c", MOUNT, "sh", run.resolve(FILE).toString(), mounted.toString());
     }
 
     /// The kernel's resize is journaled, but requires CAP_SYS_RESOURCE.
@@ -160,7 +173,7 @@ final class DeviceMount implements AutoCloseable {
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "Resizing {0} offline: {1}", mounted, e.getMessage());
             // Unlike unmounting, this also stops writes through the copies of the mount in other namespaces.
-            Tool.run(List.of("mount", "-o", "remount,ro", mounted.toString()));
+            write("mount", "-o", "remount,ro", mounted.toString());
             Tool.run(List.of("umount", mounted.toString()));
             Tool.run(List.of("sh", "-c", RESIZE_OFFLINE, "sh", run.resolve(FILE).toString()), new byte[0], RESIZE);
             mount();
@@ -179,7 +192,7 @@ final class DeviceMount implements AutoCloseable {
 
     /// Writes the file system's cache to the device.
     void sync() throws IOException {
-        Tool.run(List.of("sync", "-f", mounted.toString()));
+        write("sync", "-f", mounted.toString());
     }
 
     /// Flushes and unmounts. The device must not block for ever.
@@ -188,7 +201,7 @@ final class DeviceMount implements AutoCloseable {
         if (isMounted) {
             // The supervisors of other containers have copies of the mount, so unmounting alone would not flush.
             attempt(this::sync);
-            attempt(() -> Tool.run(List.of("mount", "-o", "remount,ro", mounted.toString())));
+            attempt(() -> write("mount", "-o", "remount,ro", mounted.toString()));
             attempt(() -> VolumeImage.close(mounted));
             unmount(mounted);
         }

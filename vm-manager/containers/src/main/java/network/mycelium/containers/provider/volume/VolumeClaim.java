@@ -26,7 +26,7 @@ final class VolumeClaim implements AutoCloseable {
     /// For a lock that at most this node's process before has left.
     static final Duration OWN = LIFE.plusSeconds(5);
     /// For a lock that nobody should have.
-    private static final Duration AT_ONCE = Duration.ofSeconds(1);
+    private static final Duration AT_ONCE = Duration.ofSeconds(5);
 
     /// Begins what is said of a volume while nothing of it was saved. Its holder follows: a peer id, and a name.
     private static final String UNSAVED = "unsaved ";

@@ -71,10 +71,24 @@ class JobPlannerTest {
         cluster.pass(60);
         assertThat(cluster.started).hasSize(1);
         cluster.busy().connected = false;
-        cluster.pass(140);
+        cluster.pass(170);
         assertThat(cluster.runs.get(1L).attempts())
                 .extracting(Attempt::status)
                 .containsExactly(Attempt.Status.LOST, Attempt.Status.SUCCEEDED);
+    }
+
+    @Test
+    void an_attempt_outlasts_a_partition_that_is_shorter_than_its_work() {
+        JobCluster cluster = once(1, 1, 0, 0);
+        cluster.containerSeconds = 700;
+        cluster.pass(600);
+        JobCluster.Node busy = cluster.busy();
+        busy.connected = false;
+        cluster.pass(300);
+        busy.connected = true;
+        cluster.pass(20);
+        assertThat(cluster.started).hasSize(1);
+        assertThat(cluster.stored().succeeded()).isEqualTo(1);
     }
 
     @Test

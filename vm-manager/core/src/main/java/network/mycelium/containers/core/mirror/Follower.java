@@ -3,6 +3,7 @@ package network.mycelium.containers.core.mirror;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import network.mycelium.support.deadline.DelayTracker;
 import network.mycelium.support.rate.Backoff;
 
 /// The writer's connection to one other copy. Times are in milliseconds.
@@ -35,13 +36,23 @@ final class Follower {
     private static final int OVERHEAD = 256;
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(4));
 
+    /// How long flushes wait for a copy that does not respond: at least, and at most.
+    static final long MIN_SILENCE = 3_000;
+
+    static final long MAX_SILENCE = 20_000;
+
     final String peer;
     private final VolumeWriter.Ports ports;
     private final Deque<Pending> pending = new ArrayDeque<>();
+    /// How long it has been silent while it owed a reply, and how long the writer was paused.
+    private final DelayTracker delays = new DelayTracker(Duration.ofMinutes(5));
+
     private long written;
     private long marked;
     private long confirmed;
     private int failures;
+    /// The timeout that ended the last connection; 0 since it has replied again.
+    private long expiredTimeout;
 
     Phase phase = Phase.DOWN;
     long connection;
@@ -51,6 +62,8 @@ final class Follower {
     long flushed;
     /// When it last replied, or began to owe a reply.
     long heard;
+    /// Whether it has replied on this connection.
+    boolean hasReplied;
     /// When it was last current.
     long behindSince;
     long retryAt;
@@ -63,10 +76,48 @@ final class Follower {
         this.ports = ports;
         this.behindSince = now;
         this.retryAt = now;
+        // Otherwise one slow first reply would count as the usual delay.
+        delays.record(0, now);
     }
 
     boolean hasReached(Phase least) {
         return phase.compareTo(least) >= 0;
+    }
+
+    /// After how long without a reply it counts as failed.
+    long timeout(long now) {
+        return Math.clamp(3 * delays.bound(now), MIN_SILENCE, MAX_SILENCE);
+    }
+
+    void replied(long now) {
+        // An opening includes the dial, and may wait for the component to load.
+        if (phase != Phase.OPENING && owesReply()) {
+            delayed(now - heard, now);
+        }
+        // It was only slow, or its link fails often: the timeout doubles.
+        if (expiredTimeout > 0 && now - behindSince < expiredTimeout + MAX_SILENCE) {
+            delayed(expiredTimeout * 2 / 3, now);
+        }
+        expiredTimeout = 0;
+        heard = now;
+        hasReplied = true;
+    }
+
+    /// The writer was paused, and could neither send requests nor receive replies.
+    void paused(long millis, long now) {
+        heard = millis >= MIN_SILENCE / 2 ? now : Math.min(now, heard + millis);
+        delayed(millis, now);
+    }
+
+    void timedOut(long now) {
+        if (phase != Phase.OPENING && owesReply()) {
+            expiredTimeout = timeout(now);
+        }
+        disconnect("it does not respond", now);
+    }
+
+    private void delayed(long millis, long now) {
+        delays.record(Math.min(millis, MAX_SILENCE / 2), now);
     }
 
     void ask(Request request, long flush, boolean ends, long now) {
@@ -131,6 +182,7 @@ final class Follower {
         }
         phase = Phase.DOWN;
         problem = why;
+        hasReplied = false;
         rebuild = null;
         pending.clear();
         marked = written;

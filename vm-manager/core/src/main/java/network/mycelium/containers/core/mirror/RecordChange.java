@@ -40,12 +40,12 @@ record RecordChange(VolumeWriter.Options options, CopyNodes nodes, long flushes,
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
-    /// A copy that misses no flush stays in sync, and so can take over later.
+    /// A copy that misses no flush stays in sync, and so can take over later. One that is catching up gets longer.
     private boolean isLate(Follower one) {
         boolean isGone = !one.hasReached(Phase.REBUILDING) && !nodes.reachable().contains(one.peer);
         return one.flushed < flushes
                 && one.phase != Phase.CURRENT
-                && (isGone || now - one.behindSince >= VolumeWriter.SILENCE);
+                && (isGone || now - one.behindSince >= (one.hasReplied ? Follower.MAX_SILENCE : one.timeout(now)));
     }
 
     private boolean isLost(Follower one) {

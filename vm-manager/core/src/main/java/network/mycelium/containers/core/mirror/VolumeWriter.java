@@ -39,8 +39,8 @@ public final class VolumeWriter {
     /// @param problem why its last connection ended; empty since it is current
     public record Member(String peer, boolean current, boolean connected, long bytesLeft, String problem) {}
 
-    /// How long flushes wait for a copy that does not respond.
-    static final long SILENCE = 3_000;
+    /// A tick that comes later than this shows a pause of this process.
+    private static final long TICK = 1_250;
 
     private static final long OPEN_TIMEOUT = 10_000;
     private static final int REBUILD_WINDOW = 3;
@@ -199,7 +199,7 @@ public final class VolumeWriter {
 
     private void received(Follower one, Reply reply, long now) {
         switch (reply) {
-            case Reply.Busy _ -> one.heard = now;
+            case Reply.Busy _ -> one.replied(now);
             case Reply.Failed(String reason) -> one.disconnect(reason, now);
             case Reply.Rejected _ -> {
                 isRejected = true;
@@ -207,7 +207,7 @@ public final class VolumeWriter {
                 distrustRecord();
             }
             default -> {
-                one.heard = now;
+                one.replied(now);
                 Pending pending = one.answered();
                 if (pending == null || !one.accepts(pending.request(), reply)) {
                     one.disconnect("it sent an unexpected reply", now);
@@ -310,14 +310,15 @@ public final class VolumeWriter {
     public void tick(CopyNodes known) {
         nodes = known;
         long now = clock.getAsLong();
-        // While this process was paused, it could not receive replies.
-        boolean wasPaused = now - ticked >= SILENCE;
+        long pause = now - ticked - TICK;
         ticked = now;
         for (Follower one : followers.values()) {
             if (!failure.isEmpty()) {
                 return;
             }
-            one.heard = wasPaused ? now : one.heard;
+            if (pause > 0) {
+                one.paused(pause, now);
+            }
             boolean isAwaited = one.owesReply() || !nodes.reachable().contains(one.peer);
             if (one.phase == Phase.DOWN && now >= one.retryAt) {
                 one.phase = Phase.OPENING;
@@ -325,8 +326,8 @@ public final class VolumeWriter {
                 one.ask(open(completeness(one)), 0, true, now);
             } else if (one.phase != Phase.DOWN
                     && isAwaited
-                    && now - one.heard >= (one.phase == Phase.OPENING ? OPEN_TIMEOUT : SILENCE)) {
-                one.disconnect("it does not respond", now);
+                    && now - one.heard >= Math.max(one.timeout(now), one.phase == Phase.OPENING ? OPEN_TIMEOUT : 0)) {
+                one.timedOut(now);
             }
             rebuild(one, now);
         }

@@ -45,6 +45,33 @@ class VolumeWriterTest {
         assertInSync("1", "2");
     }
 
+    /// @return whether the copy of node 3 is still in sync at the end of a pause during a flush
+    private boolean outlastsPause(double seconds) {
+        volume.node(3).machine.pause();
+        commits(1, 0, 1, seconds);
+        boolean isInSync = volume.record.inSync().contains("3");
+        volume.node(3).machine.resume();
+        volume.run(15);
+        assertInSync("1", "2", "3");
+        return isInSync;
+    }
+
+    @Test
+    void a_copy_that_was_slow_before_gets_longer_until_that_fades() {
+        assertThat(outlastsPause(2)).isTrue();
+        assertThat(outlastsPause(5)).isTrue();
+        for (int i = 0; i < 30; i++) {
+            assertThat(commits(1, 0, 1, 60)).isTrue();
+        }
+        assertThat(outlastsPause(4)).isFalse();
+    }
+
+    @Test
+    void a_copy_is_not_dropped_twice_for_the_same_delay() {
+        assertThat(outlastsPause(4)).isFalse();
+        assertThat(outlastsPause(4)).isTrue();
+    }
+
     @Test
     void a_copy_that_misses_no_flush_stays_in_sync() {
         fill();

@@ -2,14 +2,15 @@ package network.mycelium.containers.network.bridge;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import network.mycelium.support.deadline.ProcessTimeout;
 
 /// Runs `ip` and `nft`.
 class Tools {
-    /// They take milliseconds; a machine that is short of everything gets this many seconds.
-    private static final long SECONDS = 20;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final List<String> prefix;
 
@@ -51,12 +52,16 @@ class Tools {
                             .formatted(command.getFirst()),
                     e);
         }
-        var _ = process.onExit().orTimeout(SECONDS, TimeUnit.SECONDS).exceptionally(late -> process.destroyForcibly());
+        BooleanSupplier late = new ProcessTimeout(TIMEOUT).enforce(process);
         try {
             try (var in = process.getOutputStream()) {
                 in.write(input.getBytes(StandardCharsets.UTF_8));
             }
             String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (late.getAsBoolean()) {
+                throw new IOException(
+                        "%s timed out: no progress for %d s".formatted(command.getFirst(), TIMEOUT.toSeconds()));
+            }
             if (process.waitFor() != 0) {
                 throw new IOException(
                         said.contains("not permitted") || said.contains("ermission denied")

@@ -7,7 +7,7 @@ import java.time.Duration;
 /// @param node this node, as replicas name it
 /// @param connections open at once, those that wait for a replica included; more are reset
 /// @param buffers memory for connections that carry much, in bytes
-/// @param dialLimit how long a replica may take to accept, before another one is tried
+/// @param dialLimit how long a replica may take to accept, before another one is tried; a slow node gets longer
 /// @param datagramIdle how long a client of a UDP service may be silent, until it counts as gone
 public record EndpointSettings(String node, int connections, long buffers, Duration dialLimit, Duration datagramIdle) {
     public EndpointSettings {

@@ -179,6 +179,7 @@ public final class Endpoints implements AutoCloseable {
     public synchronized void lost(String node) {
         if (lost.add(node)) {
             services.values().forEach(endpoint -> endpoint.lost(node));
+            common.dialer().lost(node);
         }
     }
 

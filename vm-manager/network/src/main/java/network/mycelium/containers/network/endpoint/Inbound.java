@@ -42,7 +42,7 @@ final class Inbound {
             return;
         }
         try {
-            stream.timeout(common.settings().dialLimit().multipliedBy(2));
+            stream.timeout(common.settings().dialLimit().multipliedBy(10));
             Open open = Open.parse(Delimited.read(ReplicaDialer.input(stream), Open.MAX));
             serve(node, open, stream);
         } catch (IOException | IllegalArgumentException e) {

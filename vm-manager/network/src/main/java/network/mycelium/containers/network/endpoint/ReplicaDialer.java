@@ -7,7 +7,9 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.containers.network.ByteStream;
 import network.mycelium.containers.network.Dialer;
 import network.mycelium.containers.network.Replica;
@@ -31,10 +33,14 @@ final class ReplicaDialer implements AutoCloseable {
     private final EndpointSettings settings;
     private final Dialer remote;
     private final ContainerDatagrams containers = new ContainerDatagrams();
+    private final DialTimeouts timeouts;
+    /// The streams that wait for a response, with their nodes.
+    private final Map<ByteStream, String> pending = new ConcurrentHashMap<>();
 
     ReplicaDialer(EndpointSettings settings, Dialer remote) {
         this.settings = settings;
         this.remote = remote;
+        this.timeouts = new DialTimeouts(settings.dialLimit());
     }
 
     /// A [ServiceEndpoint.Dial] for TCP.
@@ -99,9 +105,35 @@ final class ReplicaDialer implements AutoCloseable {
         if (replica.isImported()) {
             return remote.openImported(service.key(), request.port());
         }
-        ByteStream stream = remote.open(replica.node(), settings.dialLimit());
+        long begun = millis();
         try {
-            stream.timeout(settings.dialLimit());
+            return open(service, replica, request, timeouts.of(replica.node(), begun));
+        } finally {
+            long now = millis();
+            timeouts.took(replica.node(), now - begun, now);
+        }
+    }
+
+    private static long millis() {
+        return System.nanoTime() / 1_000_000;
+    }
+
+    /// Ends the dials that wait for a node, so that their clients try another replica.
+    void lost(String node) {
+        timeouts.forget(node);
+        pending.forEach((stream, awaited) -> {
+            if (awaited.equals(node)) {
+                stream.reset();
+            }
+        });
+    }
+
+    private ByteStream open(ServiceView service, Replica replica, Request request, Duration timeout)
+            throws IOException {
+        ByteStream stream = remote.open(replica.node(), timeout);
+        pending.put(stream, replica.node());
+        try {
+            stream.timeout(timeout);
             var open = new Open(
                     service.key(),
                     replica.name(),
@@ -127,6 +159,8 @@ final class ReplicaDialer implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             stream.reset();
             throw new IOException("%s sent an invalid response".formatted(replica.node()), e);
+        } finally {
+            pending.remove(stream);
         }
     }
 

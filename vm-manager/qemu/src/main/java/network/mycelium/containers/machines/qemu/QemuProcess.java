@@ -21,7 +21,7 @@ import network.mycelium.support.thread.Uninterruptible;
 final class QemuProcess {
     static final Duration QUICK = Duration.ofSeconds(10);
     /// On a busy host.
-    private static final Duration TO_START = Duration.ofSeconds(30);
+    private static final Duration TO_START = Duration.ofMinutes(2);
 
     /// Bytes a second: no limit.
     private static final long FAST = 1L << 40;

@@ -1,9 +1,10 @@
 package network.mycelium.containers.runtime.health;
 
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.Health;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Runs a health check once.
 ///
@@ -28,7 +30,7 @@ public record HealthProbe(Health health, Commands commands) {
     private static final String ANSWER = "HTTP/1.1 200";
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})");
 
-    /// Takes no longer than the check's timeout for each port, and then some milliseconds.
+    /// The check's timeout applies to each connection, and again to its response. Pauses of this node do not count.
     ///
     /// @return what was checked and what happened; empty if the check passed
     public Optional<String> failure() throws InterruptedException {
@@ -58,7 +60,7 @@ public record HealthProbe(Health health, Commands commands) {
         String cause = "";
         for (int port : ports) {
             try {
-                connect(host, port, deadline()).close();
+                connect(host, port).close();
                 return Optional.empty();
             } catch (IOException e) {
                 cause = e.getMessage();
@@ -68,10 +70,10 @@ public record HealthProbe(Health health, Commands commands) {
         return Optional.of("no TCP connection to port %s (%s)".formatted(names, cause));
     }
 
-    private Optional<String> get(Health.Http http) {
+    private Optional<String> get(Health.Http http) throws InterruptedException {
         String name = "GET %s on port %d ".formatted(http.path(), http.port());
         try {
-            Matcher status = STATUS.matcher(statusLine(http, deadline()));
+            Matcher status = STATUS.matcher(statusLine(http));
             if (!status.matches()) {
                 return Optional.of(name + "got no HTTP response");
             }
@@ -82,42 +84,47 @@ public record HealthProbe(Health health, Commands commands) {
         }
     }
 
-    private long deadline() {
-        return System.nanoTime() + health.timeout().toNanos();
-    }
-
-    private static String statusLine(Health.Http http, long until) throws IOException {
-        try (Socket socket = connect(http.host(), http.port(), until)) {
+    private String statusLine(Health.Http http) throws IOException, InterruptedException {
+        try (Socket socket = connect(http.host(), http.port())) {
             String request = "GET %s HTTP/1.1\r\nHost: %s:%d\r\nUser-Agent: mycelium\r\nConnection: close\r\n\r\n"
                     .formatted(http.path(), http.host(), http.port());
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-            InputStream in = socket.getInputStream();
             var status = new StringBuilder();
-            while (status.length() < ANSWER.length()) {
-                // Set for each byte: a slow response must not take longer than a missing one.
-                socket.setSoTimeout(left(until));
-                int next = in.read();
-                if (next < 0) {
-                    break;
-                }
-                status.append((char) next);
+            if (!ProgressDeadline.after(health.timeout())
+                    .await((step, unit) -> read(socket, status, unit.toMillis(step)))) {
+                throw new SocketTimeoutException("Read timed out");
             }
             return status.toString();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
-    private static Socket connect(String host, int port, long until) throws IOException {
+    /// @return whether the status is complete, or the response has ended
+    private static boolean read(Socket socket, StringBuilder status, long millis) {
+        try {
+            socket.setSoTimeout((int) Math.max(1, millis));
+            byte[] bytes = new byte[ANSWER.length() - status.length()];
+            int count = socket.getInputStream().read(bytes);
+            status.append(new String(bytes, 0, Math.max(0, count), StandardCharsets.ISO_8859_1));
+            return count < 0 || count == bytes.length;
+        } catch (SocketTimeoutException _) {
+            return false;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// The kernel makes the connection, also while this node is paused.
+    private Socket connect(String host, int port) throws IOException {
         var socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress(host, port), left(until));
+            socket.connect(new InetSocketAddress(host, port), (int)
+                    Math.max(1, health.timeout().toMillis()));
             return socket;
         } catch (IOException e) {
             socket.close();
             throw e;
         }
-    }
-
-    private static int left(long until) {
-        return (int) Math.max(1, Duration.ofNanos(until - System.nanoTime()).toMillis());
     }
 }

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.deadline.ProcessTimeout;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// A program in a container, as a process of runc that passes on its streams.
 ///
@@ -17,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 public final class RuncExec implements Exec {
     private static final Duration TO_DIE = Duration.ofSeconds(5);
     private static final int LOOKS = 500;
+    private static final ProcessTimeout START = new ProcessTimeout(Duration.ofSeconds(30));
 
     /// Says which terminal it is, sets its size, and becomes what was asked for.
     private static final String ON_TERMINAL =
@@ -97,9 +101,11 @@ public final class RuncExec implements Exec {
         return process.waitFor();
     }
 
-    /// Whether it ends within that time.
+    /// Whether it ends within that time. Neither the time that runc takes to start it counts, nor a pause of this node.
     public boolean ends(Duration longest) throws InterruptedException {
-        return process.waitFor(longest.toMillis(), TimeUnit.MILLISECONDS);
+        var polling = new Polling(Duration.ofMillis(10), Duration.ofMillis(100));
+        return START.await(process.toHandle(), polling.until(() -> !process.isAlive() || Files.exists(pidFile)))
+                && ProgressDeadline.after(longest).await(process::waitFor);
     }
 
     @Override

@@ -27,8 +27,9 @@ import network.mycelium.containers.runtime.device.Devices;
 /// @param state what is of this boot
 public record Machine(Path home, Path state, Settings settings, Runc runc, Cgroups cgroups, Devices devices) {
     /// For programs that do next to nothing.
-    public static final Duration QUICK = Duration.ofSeconds(10);
+    public static final Duration QUICK = Duration.ofSeconds(30);
 
+    private static final Duration TO_DIE = Duration.ofSeconds(10);
     private static final long LOOK = Duration.ofMillis(20).toNanos();
     private static final String SCRIPT = "supervisor.sh";
 
@@ -102,7 +103,7 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
 
     /// Removes what is left when no container is.
     public void remove() throws RuntimeFault {
-        remove(QUICK);
+        remove(TO_DIE);
     }
 
     /// Another node may have the same groups, whose home has the same path on a file system of its own. What it runs

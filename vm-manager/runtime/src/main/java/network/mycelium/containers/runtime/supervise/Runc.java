@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.support.deadline.ProcessTimeout;
 
 /// Calls runc. Each call is a process of its own, and has a limit of time.
 ///
@@ -44,6 +44,7 @@ public record Runc(String program, Path root) {
 
     /// Runs any program to its end.
     ///
+    /// @param longest that it may make no progress
     /// @return its output
     public static String run(List<String> command, Duration longest) throws RuntimeFault {
         String name = String.join(" ", command.subList(0, Math.min(command.size(), 5)));
@@ -53,7 +54,7 @@ public record Runc(String program, Path root) {
                     .redirectInput(
                             ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                     .start();
-            if (!process.waitFor(longest.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!new ProcessTimeout(longest).await(process.toHandle(), process::waitFor)) {
                 process.destroyForcibly();
                 throw new RuntimeFault("No answer in " + longest.toSeconds() + " s from " + name);
             }

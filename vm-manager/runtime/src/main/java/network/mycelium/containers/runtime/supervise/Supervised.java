@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.LockSupport;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.FenceFile;
+import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.deadline.ProcessTimeout;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// One run of a container's program, from its start to its end, with the process that looks after it.
 public record Supervised(Machine machine, ContainerPaths place, ContainerSpec spec, ProcessHandle supervisor) {
@@ -20,7 +21,8 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     /// What a shell says if there is no such program.
     private static final int NOT_FOUND = 127;
 
-    private static final long LOOK = Duration.ofMillis(1).toNanos();
+    private static final Duration FIRST_POLL = Duration.ofMillis(1);
+    private static final Duration LAST_POLL = Duration.ofMillis(100);
 
     /// Returns when the program runs, or has run already.
     public static Supervised start(Machine machine, ContainerPaths place, ContainerSpec spec) throws RuntimeFault {
@@ -54,16 +56,25 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     }
 
     private void awaitProgram() throws RuntimeFault {
-        long end = System.nanoTime() + LONGEST_START.toNanos();
-        while (!place.has("pid")) {
-            if (!supervisor.isAlive() && !place.has("pid")) {
-                throw new RuntimeFault(spec.id() + " cannot be started: " + reason());
-            } else if (System.nanoTime() > end) {
+        ProgressDeadline.Wait settled =
+                new Polling(FIRST_POLL, LAST_POLL).until(() -> place.has("pid") || !supervisor.isAlive());
+        try {
+            if (!new ProcessTimeout(LONGEST_START).await(supervisor, settled)) {
                 clear();
-                throw new RuntimeFault(
-                        spec.id() + " cannot be started: it did not run after " + LONGEST_START.toSeconds() + " s");
+                throw new RuntimeFault("%s cannot be started: runc made no progress for %d s"
+                        .formatted(spec.id(), LONGEST_START.toSeconds()));
             }
-            LockSupport.parkNanos(LOOK);
+        } catch (InterruptedException e) {
+            // Nobody would know of the container if this call ended before its start.
+            try {
+                awaitProgram();
+            } finally {
+                Thread.currentThread().interrupt();
+            }
+        }
+
+        if (!place.has("pid")) {
+            throw new RuntimeFault(spec.id() + " cannot be started: " + reason());
         }
     }
 
@@ -129,7 +140,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
 
     private boolean ends(Duration longest) throws RuntimeFault {
         try {
-            supervisor.onExit().get(longest.toMillis(), TimeUnit.MILLISECONDS);
+            ProgressDeadline.after(longest).get(supervisor.onExit());
             return true;
         } catch (TimeoutException e) {
             return false;

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.support.rate.Backoff;
 
 /// The process that ends containers with their fences when this one cannot. It is looked after from here: one that is
 /// dead or frozen is replaced.
@@ -16,10 +17,14 @@ public final class Watchdog {
     /// It gives a sign each second.
     private static final Duration SILENT = Duration.ofSeconds(5);
 
+    private static final Backoff BACKOFF = new Backoff(SILENT, Duration.ofMinutes(1));
+
     private final Machine machine;
     private Process process;
     private String beat = "";
     private long heard;
+    /// Doubles with each replacement, so that a watchdog which starts slowly gets to its first heartbeat.
+    private Duration timeout = SILENT;
 
     public Watchdog(Machine machine) {
         this.machine = machine;
@@ -30,9 +35,12 @@ public final class Watchdog {
         String now = machine.beat();
         if (!now.equals(beat)) {
             beat = now;
+            timeout = SILENT;
             heard = System.nanoTime();
         }
-        if (process == null || !process.isAlive() || System.nanoTime() - heard > SILENT.toNanos()) {
+        boolean isSilent = process != null && System.nanoTime() - heard > timeout.toNanos();
+        if (process == null || !process.isAlive() || isSilent) {
+            timeout = isSilent ? BACKOFF.next(timeout) : timeout;
             List<ProcessHandle> others = all();
             try {
                 process = machine.supervise(WATCH, machine.containers(), Map.of());

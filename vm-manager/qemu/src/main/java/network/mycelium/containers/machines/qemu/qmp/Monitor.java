@@ -13,16 +13,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import network.mycelium.node.command.Json;
+import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// A connection to a QEMU's monitor. Thread-safe; no call takes longer than it may.
 public final class Monitor implements AutoCloseable {
-    private static final long LOOK = Duration.ofMillis(2).toNanos();
+
     /// So much fits into a socket's buffer, even if QEMU reads none of it.
     private static final int MOST_OPEN = 64;
 
@@ -65,6 +66,7 @@ public final class Monitor implements AutoCloseable {
     }
 
     private static SocketChannel channel(Path socket, long until, BooleanSupplier runs) throws IOException {
+        var polling = new Polling(Duration.ofMillis(2), Duration.ofMillis(100));
         while (true) {
             boolean last = !runs.getAsBoolean() || System.nanoTime() > until;
             try {
@@ -76,7 +78,7 @@ public final class Monitor implements AutoCloseable {
                     throw new IOException("QEMU offers no monitor at " + socket, e);
                 }
             }
-            LockSupport.parkNanos(LOOK);
+            LockSupport.parkNanos(polling.interval().toNanos());
         }
     }
 
@@ -120,7 +122,7 @@ public final class Monitor implements AutoCloseable {
 
     private Object await(CompletableFuture<Object> what, String name, Duration longest) throws IOException {
         try {
-            return what.get(longest.toNanos(), TimeUnit.NANOSECONDS);
+            return ProgressDeadline.after(longest).get(what);
         } catch (TimeoutException e) {
             throw new IOException("QEMU did not answer " + name + " in " + longest.toMillis() + " ms", e);
         } catch (ExecutionException e) {
