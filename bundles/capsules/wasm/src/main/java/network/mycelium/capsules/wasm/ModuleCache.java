@@ -35,7 +35,7 @@ import network.mycelium.node.metrics.Metrics;
 final class ModuleCache implements AutoCloseable {
     private static final String SUFFIX = ".zip";
     private static final int MAX_COMPILERS = 2;
-    private static final Duration COMPILE_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration COMPILE_TIMEOUT = Duration.ofMinutes(25);
 
     private final Path directory;
     private final Engine engine;
@@ -143,7 +143,7 @@ final class ModuleCache implements AutoCloseable {
             });
             compilations.record(Duration.ofNanos(System.nanoTime() - start));
         } catch (TimeoutException e) {
-            throw new IOException("Compiling the module took over 10 minutes. Run the program with --image.", e);
+            throw new IOException("Compiling the module took over 25 minutes. Run the program with --image.", e);
         } finally {
             compilers.remove(compiler);
         }

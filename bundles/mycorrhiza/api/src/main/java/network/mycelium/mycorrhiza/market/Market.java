@@ -66,6 +66,16 @@ public interface Market {
     /// @throws MarketException if the request is unknown
     RequestStatus cancel(String request) throws MarketException;
 
+    /// Lets a request's grants outlast a partition or a pause, because restarting their work costs more than waiting.
+    /// Both sides then keep a grant for as long again as it has lasted, and for at most 30 minutes.
+    /// A provider that has
+    /// restarted, or is of an earlier release, ends it as usual. Does nothing if the request is not
+    /// open, and does not
+    /// survive a restart.
+    ///
+    /// @since 1.1
+    default void retain(String request) {}
+
     /// A request of this node, if it is open or ended recently.
     Optional<RequestStatus> find(String request);
 

@@ -53,7 +53,7 @@ final class CapsuleProtocol {
                 .limit(SyncResponse.getDescriptor(), "digests", PAGE);
         rpc = new RequestResponse<>(
                 ID,
-                Duration.ofSeconds(10),
+                Duration.ofSeconds(30),
                 new MessageCodec<>(MAX_REQUEST, SyncRequest::toByteArray, requests::parse),
                 new MessageCodec<>(MAX_RESPONSE, SyncResponse::toByteArray, responses::parse));
     }

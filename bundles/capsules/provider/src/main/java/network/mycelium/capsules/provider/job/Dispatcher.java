@@ -203,7 +203,7 @@ final class Dispatcher implements AutoCloseable {
             OutputSink sink = live ? job.sink(assignment.attempt()) : OutputSink.NONE;
             return assignment.runner().equals(services.self())
                     ? executor.execute(order, sink)
-                    : RemoteExecution.execute(services, assignment.runner(), order, sink);
+                    : RemoteExecution.execute(services, assignment.runner(), order, sink, job::note);
         }
 
         /// A full disk on this node is no fault of the runner, so the download waits for space.

@@ -192,6 +192,12 @@ public final class JobCommands implements CommandGroup {
         lines.add("Job %s %s. %s"
                 .formatted(Capsules.brief(job.id()), state, status.reason())
                 .strip());
+        String shortage = node.queue.shortage(job);
+        if (status.reason().isEmpty()
+                && !shortage.isEmpty()
+                && tasks.stream().anyMatch(task -> task.state() == JobState.WAITING)) {
+            lines.add("Its other tasks wait. " + shortage);
+        }
         lines.addAll(events);
         lines.addAll(evidence);
         rows.summary(job, tasks, "").ifPresent(lines::add);

@@ -294,8 +294,13 @@ final class JobQueue implements Jobs {
         return true;
     }
 
+    /// Why the tasks of a job that are not running get no capacity; empty if that is unknown.
+    String shortage(QueuedJob job) {
+        return job.isOpen() ? dispatcher.shortage(job) : "";
+    }
+
     JobStatus status(QueuedJob job) {
-        return job.status(job.isOpen() ? dispatcher.shortage(job) : "");
+        return job.status(shortage(job));
     }
 
     @Override

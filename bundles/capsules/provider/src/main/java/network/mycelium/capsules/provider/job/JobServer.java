@@ -1,12 +1,14 @@
 package network.mycelium.capsules.provider.job;
 
 import com.google.protobuf.ByteString;
+import java.io.EOFException;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import network.mycelium.capsules.Action;
@@ -28,6 +30,8 @@ import network.mycelium.node.command.CallerSlots;
 /// The side of `/mycelium/job/1` that runs other members' tasks and answers from the cache. Thread-safe.
 final class JobServer implements AutoCloseable {
     private static final Logger LOG = System.getLogger(JobServer.class.getName());
+    /// Of one submitter.
+    private static final int MAX_TASKS = 512;
 
     private final JobServices services;
     private final RunnerDirectory directory;
@@ -35,8 +39,11 @@ final class JobServer implements AutoCloseable {
     private final ResultCache cache;
     private final Workers workers;
     private final Runnable opened;
-    private final CallerSlots slots = new CallerSlots(2048, 512, 0);
-    private final Set<Stream> tasks = ConcurrentHashMap.newKeySet();
+    private final CallerSlots slots = new CallerSlots(2048, MAX_TASKS, 0);
+    private final Map<Key, SubmitterLink> tasks = new ConcurrentHashMap<>();
+
+    /// @param attempt as the submitter sent it; otherwise the task's only stream
+    private record Key(PeerId submitter, Object attempt) {}
 
     /// @param opened called when a later [#sweep] has something to check
     JobServer(
@@ -64,6 +71,7 @@ final class JobServer implements AutoCloseable {
             var cached = JobReply.newBuilder().setType(JobReply.Type.CACHED);
             switch (message.getType()) {
                 case RUN -> run(stream, message);
+                case RESUME -> resume(stream, message);
                 case LOOKUP ->
                     JobWire.write(stream, cached.addAllResults(cache.serve(JobWire.cids(message.getIdsList()))));
                 case STORE -> {
@@ -77,77 +85,95 @@ final class JobServer implements AutoCloseable {
         }
     }
 
-    /// A worker runs the task, while this thread reads: the end of the stream is the request to stop.
-    private void run(Stream stream, JobMessage message) {
-        var reveal = new CountDownLatch(message.getSealed() ? 1 : 0);
+    private void run(Stream stream, JobMessage message) throws IOException {
+        boolean isResumable = message.getAttempt().size() == JobWire.ATTEMPT_BYTES;
+        var key = new Key(stream.peer(), isResumable ? message.getAttempt() : stream);
+        var link = new SubmitterLink(stream, message.getSealed(), services.clock());
+        // A task without a stream takes none of the caller's slots.
+        if (tasks.keySet().stream()
+                                .filter(other -> other.submitter().equals(key.submitter()))
+                                .count()
+                        >= MAX_TASKS
+                || tasks.putIfAbsent(key, link) != null) {
+            throw new IOException(key.submitter() + " has too many tasks here, or has sent one twice");
+        }
         stream.timeout(Duration.ZERO);
+        opened.run();
+        link.runsOn(workers.start("job-task", () -> work(key, message, link)));
+        if (isResumable) {
+            workers.start("job-heartbeat", link::beat);
+        }
+        follow(stream, link, isResumable);
+    }
+
+    private void resume(Stream stream, JobMessage message) throws IOException {
+        SubmitterLink link = tasks.get(new Key(stream.peer(), message.getAttempt()));
+        if (link == null) {
+            JobWire.write(stream, refusal(FailureKind.TRANSIENT, "It has restarted, or has ended the task meanwhile."));
+            return;
+        }
+        stream.timeout(Duration.ZERO);
+        link.resume(stream);
+        // The task may have ended without seeing this stream.
+        if (!link.hasEnded()) {
+            follow(stream, link, true);
+        }
+    }
+
+    /// Reads while a worker runs the task. A stream that the submitter closes is the request to stop.
+    private static void follow(Stream stream, SubmitterLink link, boolean isResumable) {
         // Closing the protocol need not wait for a task that can take hours.
         stream.idle(true);
-        tasks.add(stream);
-        opened.run();
-        Thread worker = workers.start("job-task", () -> work(stream, message, reveal));
         try {
-            while (JobWire.readMessage(stream).getType() == JobMessage.Type.REVEAL && reveal.getCount() > 0) {
-                reveal.countDown();
+            while (JobWire.readMessage(stream).getType() == JobMessage.Type.REVEAL) {
+                link.reveal.countDown();
             }
         } catch (IOException e) {
             LOG.log(Level.TRACE, "the stream of a task ended", e);
-        } finally {
-            tasks.remove(stream);
-            worker.interrupt();
+            if (isResumable && !(e instanceof EOFException)) {
+                link.detach(stream);
+                // Closing it would tell the submitter that the task has ended.
+                stream.reset();
+                return;
+            }
         }
+        link.end();
     }
 
-    private void work(Stream stream, JobMessage message, CountDownLatch reveal) {
-        OutputSink live = (channel, bytes) -> JobWire.write(
-                stream,
-                JobReply.newBuilder()
-                        .setType(channel == OutputSink.Channel.STDOUT ? JobReply.Type.STDOUT : JobReply.Type.STDERR)
-                        .setData(ByteString.copyFrom(bytes)));
+    private void work(Key key, JobMessage message, SubmitterLink link) {
         try (Execution execution =
-                executor.execute(admit(stream.peer(), message), message.getLive() ? live : OutputSink.NONE)) {
-            JobWire.write(
-                    stream,
-                    JobReply.newBuilder()
-                            .setType(JobReply.Type.COMMITMENT)
-                            .setData(ByteString.copyFrom(
-                                    execution.commitment().hash().digest())));
-            reveal.await();
+                executor.execute(admit(key.submitter(), message), message.getLive() ? link::output : OutputSink.NONE)) {
+            link.send(JobReply.newBuilder()
+                    .setType(JobReply.Type.COMMITMENT)
+                    .setData(ByteString.copyFrom(execution.commitment().hash().digest())));
+            link.reveal.await();
             Execution.Reveal revealed = execution.reveal();
-            JobWire.write(
-                    stream,
-                    JobReply.newBuilder()
-                            .setType(JobReply.Type.RESULT)
-                            .setData(revealed.salt())
-                            .addResults(ByteString.copyFrom(revealed.result().encoded()))
-                            .setHostDependent(revealed.hostDependent()));
+            link.send(JobReply.newBuilder()
+                    .setType(JobReply.Type.RESULT)
+                    .setData(revealed.salt())
+                    .addResults(ByteString.copyFrom(revealed.result().encoded()))
+                    .setHostDependent(revealed.hostDependent()));
             // The output stays pinned until the submitter has closed the stream.
             new CountDownLatch(1).await();
         } catch (TaskFailure e) {
-            refuse(stream, e.kind(), e.getMessage());
+            link.refuse(refusal(e.kind(), e.getMessage()));
         } catch (IOException e) {
-            refuse(stream, FailureKind.TRANSIENT, Texts.sentence(e));
+            link.refuse(refusal(FailureKind.TRANSIENT, Texts.sentence(e)));
         } catch (InterruptedException _) {
-            refuse(stream, FailureKind.TRANSIENT, "Its grant ended, or its component stopped.");
+            link.refuse(refusal(FailureKind.TRANSIENT, "Its grant ended, or its component stopped."));
         } finally {
-            stream.close();
+            tasks.remove(key);
+            link.close();
         }
     }
 
-    private void refuse(Stream stream, FailureKind kind, String reason) {
+    private static JobReply.Builder refusal(FailureKind kind, String reason) {
         JobReply.Type type = switch (kind) {
             case TRANSIENT -> JobReply.Type.FAILED;
             case DECLINED -> JobReply.Type.DECLINED;
             case REFUSED -> JobReply.Type.REFUSED;
         };
-        try {
-            if (tasks.contains(stream)) {
-                stream.timeout(JobWire.TIMEOUT);
-                JobWire.write(stream, JobReply.newBuilder().setType(type).setReason(reason));
-            }
-        } catch (IOException e) {
-            LOG.log(Level.DEBUG, "the submitter did not receive: " + reason, e);
-        }
+        return JobReply.newBuilder().setType(type).setReason(reason);
     }
 
     /// Verifies the job and its submitter before anything is stored or run.
@@ -190,20 +216,24 @@ final class JobServer implements AutoCloseable {
         }
     }
 
-    /// Stops the tasks of submitters that have been unreachable for a while.
+    /// Stops the tasks of submitters that have been unreachable for longer than these tasks had run.
     ///
     /// @return whether a task is left
     boolean sweep() {
-        services.current()
-                .presence()
-                .ifPresent(presence -> tasks.stream()
-                        .filter(stream -> presence.state(stream.peer()).compareTo(Presence.State.RELEASED) >= 0)
-                        .forEach(Stream::reset));
+        Optional<Presence> presence = services.current().presence();
+        tasks.forEach((key, link) -> {
+            Presence.State state =
+                    presence.map(known -> known.state(key.submitter())).orElse(Presence.State.ALIVE);
+            if (link.isAbandoned(state.compareTo(Presence.State.RELEASED) < 0)) {
+                link.abort();
+            }
+        });
+
         return !tasks.isEmpty();
     }
 
     @Override
     public void close() {
-        tasks.forEach(Stream::reset);
+        tasks.values().forEach(SubmitterLink::abort);
     }
 }

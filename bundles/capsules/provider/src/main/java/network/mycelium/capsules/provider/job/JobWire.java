@@ -3,6 +3,7 @@ package network.mycelium.capsules.provider.job;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -24,7 +25,12 @@ final class JobWire {
     /// The size of the capsules in one message.
     static final int CAPSULE_BYTES = 768 << 10;
 
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    static final Duration HEARTBEAT = Duration.ofSeconds(1);
+    static final int ATTEMPT_BYTES = 16;
+
+    private static final Duration MAX_GRACE = Duration.ofMinutes(30);
 
     private static final int MAX_MESSAGE = 1 << 20;
     private static final StrictParser<JobMessage> MESSAGES = new StrictParser<>(
@@ -37,21 +43,30 @@ final class JobWire {
 
     private JobWire() {}
 
+    /// How long a task waits for the other side: as long as its work has taken, which a restart would cost.
+    static Duration grace(Duration work) {
+        return work.compareTo(MAX_GRACE) < 0 ? work : MAX_GRACE;
+    }
+
     static void write(Stream stream, Message.Builder message) throws IOException {
         Delimited.write(stream, message.build().toByteArray());
     }
 
     static JobMessage readMessage(Stream stream) throws IOException {
-        return read(stream, MESSAGES);
+        return read(stream.input(), MESSAGES);
     }
 
     static JobReply readReply(Stream stream) throws IOException {
-        return read(stream, REPLIES);
+        return readReply(stream.input());
     }
 
-    private static <M extends Message> M read(Stream stream, StrictParser<M> parser) throws IOException {
+    static JobReply readReply(InputStream in) throws IOException {
+        return read(in, REPLIES);
+    }
+
+    private static <M extends Message> M read(InputStream in, StrictParser<M> parser) throws IOException {
         try {
-            return parser.parse(Delimited.read(stream.input(), MAX_MESSAGE));
+            return parser.parse(Delimited.read(in, MAX_MESSAGE));
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }

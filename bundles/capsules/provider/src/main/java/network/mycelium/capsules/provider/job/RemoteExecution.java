@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
@@ -16,50 +17,48 @@ import network.mycelium.capsules.core.job.FailureKind;
 import network.mycelium.capsules.core.job.wire.JobMessage;
 import network.mycelium.capsules.core.job.wire.JobReply;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// The submitter's side of one task on another member.
 final class RemoteExecution implements Execution {
-    private final Stream stream;
+    private final RunnerLink link;
     private final Capsules capsules;
     private final TaskOrder order;
     private Commitment commitment;
 
-    private RemoteExecution(Stream stream, Capsules capsules, TaskOrder order) {
-        this.stream = stream;
+    private RemoteExecution(RunnerLink link, Capsules capsules, TaskOrder order) {
+        this.link = link;
         this.capsules = capsules;
         this.order = order;
     }
 
     /// Returns once the runner has committed. The scheduler limits the time, and interrupts the calling thread.
-    static Execution execute(JobServices services, PeerId runner, TaskOrder order, OutputSink sink)
-            throws TaskFailure, IOException {
-        var execution = new RemoteExecution(services.host().open(runner, JobWire.PROTOCOL), services.capsules(), order);
+    static Execution execute(
+            JobServices services, PeerId runner, TaskOrder order, OutputSink sink, Consumer<String> notes)
+            throws TaskFailure, IOException, InterruptedException {
+        var execution = new RemoteExecution(new RunnerLink(services, runner, notes), services.capsules(), order);
         try {
             execution.run(sink);
             return execution;
         } finally {
             if (execution.commitment == null) {
-                execution.stream.reset();
+                execution.close();
             }
         }
     }
 
-    private void run(OutputSink sink) throws TaskFailure, IOException {
+    private void run(OutputSink sink) throws TaskFailure, IOException, InterruptedException {
         Action action = order.task().action();
-        JobWire.write(
-                stream,
-                JobMessage.newBuilder()
-                        .setType(JobMessage.Type.RUN)
-                        .setJob(ByteString.copyFrom(order.job().encoded()))
-                        .setTask(order.task().name())
-                        .setAction(ByteString.copyFrom(BodyCodec.encode(action)))
-                        .setGrant(order.grant())
-                        .addAllIds(JobWire.bytes(order.parents()))
-                        .setSealed(order.sealed())
-                        .setItem(order.item())
-                        .setLive(sink != OutputSink.NONE));
+        link.run(JobMessage.newBuilder()
+                .setType(JobMessage.Type.RUN)
+                .setJob(ByteString.copyFrom(order.job().encoded()))
+                .setTask(order.task().name())
+                .setAction(ByteString.copyFrom(BodyCodec.encode(action)))
+                .setGrant(order.grant())
+                .addAllIds(JobWire.bytes(order.parents()))
+                .setSealed(order.sealed())
+                .setItem(order.item())
+                .setLive(sink != OutputSink.NONE));
         long left = Actions.limits(action).outputBytes();
         JobReply reply = next();
         for (; reply.getType() == JobReply.Type.STDOUT || reply.getType() == JobReply.Type.STDERR; reply = next()) {
@@ -79,8 +78,11 @@ final class RemoteExecution implements Execution {
         }
     }
 
-    private JobReply next() throws TaskFailure, IOException {
-        JobReply reply = JobWire.readReply(stream);
+    private JobReply next() throws TaskFailure, IOException, InterruptedException {
+        JobReply reply = link.next();
+        while (commitment != null && reply.getType() == JobReply.Type.COMMITMENT) {
+            reply = link.next();
+        }
         FailureKind kind = switch (reply.getType()) {
             case FAILED -> FailureKind.TRANSIENT;
             case DECLINED -> FailureKind.DECLINED;
@@ -106,9 +108,9 @@ final class RemoteExecution implements Execution {
     }
 
     @Override
-    public Reveal reveal() throws TaskFailure, IOException {
+    public Reveal reveal() throws TaskFailure, IOException, InterruptedException {
         if (order.sealed()) {
-            JobWire.write(stream, JobMessage.newBuilder().setType(JobMessage.Type.REVEAL));
+            link.askToReveal();
         }
         JobReply reply = expect(next(), JobReply.Type.RESULT);
         byte[] encoded = reply.getResultsCount() == 1 ? reply.getResults(0).toByteArray() : new byte[0];
@@ -126,7 +128,7 @@ final class RemoteExecution implements Execution {
     private boolean isOfThisTask(Capsule capsule) {
         Set<Cid> parents = new HashSet<>(order.parents());
         parents.add(order.job().id());
-        return capsule.signer().equals(stream.peer())
+        return capsule.signer().equals(link.runner)
                 && capsule.body() instanceof ResultBody result
                 && result.job().equals(order.job().id())
                 && result.task().equals(order.task().name())
@@ -136,6 +138,6 @@ final class RemoteExecution implements Execution {
 
     @Override
     public void close() {
-        stream.close();
+        link.close();
     }
 }

@@ -21,7 +21,7 @@ final class RunnerLoader implements AutoCloseable {
     static final Duration LINGER = Duration.ofMinutes(2);
 
     private static final Map<String, String> COMPONENTS = Map.of(Program.WASM, "wasm", Program.IMAGE, "containers");
-    private static final Duration REGISTRATION = Duration.ofSeconds(5);
+    private static final Duration REGISTRATION = Duration.ofSeconds(30);
 
     private final JobServices services;
     private final Runnable used;

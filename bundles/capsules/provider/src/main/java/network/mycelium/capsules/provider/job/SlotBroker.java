@@ -148,6 +148,7 @@ final class SlotBroker implements AutoCloseable {
                 .withInput(data.bytes(), data.held());
         try {
             request.marketId = market.request(wanted).id();
+            market.retain(request.marketId);
         } catch (MarketException e) {
             listener.denied(request.slot, Texts.sentence(e));
         }

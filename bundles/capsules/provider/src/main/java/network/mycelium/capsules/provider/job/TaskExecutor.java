@@ -35,11 +35,13 @@ import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.ResourcesException;
+import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Runs tasks on this node, for itself and for other members. Thread-safe.
 final class TaskExecutor {
     /// The requester learns of a grant just before its provider does, and a stopped task frees its part a little late.
-    private static final Duration GRANT_WAIT = Duration.ofSeconds(3);
+    private static final Duration GRANT_WAIT = Duration.ofSeconds(10);
 
     private static final Duration GRANT_POLL = Duration.ofMillis(5);
     static final long MAX_PROGRAM_BYTES = 256L << 20;
@@ -111,7 +113,9 @@ final class TaskExecutor {
             RunLimits limits = Actions.limits(order.task().action());
             var amounts = Map.of(Resource.PROCESSORS, limits.milliCpus(), Resource.MEMORY, limits.memoryBytes());
             String holder = order.job().signer().toString();
-            for (long waited = 0; ; waited += GRANT_POLL.toMillis()) {
+            var polling = new Polling(GRANT_POLL, Duration.ofSeconds(1));
+            ProgressDeadline deadline = ProgressDeadline.after(GRANT_WAIT);
+            while (true) {
                 try {
                     Grants.Provided grant = services.grants().provided().stream()
                             .filter(one -> one.id().equals(order.grant())
@@ -121,10 +125,9 @@ final class TaskExecutor {
                     String purpose = "job " + Capsules.brief(order.job().id());
                     return services.grants().reserveIn(grant, purpose, amounts, this::grantEnded);
                 } catch (ResourcesException | NoSuchElementException e) {
-                    if (waited >= GRANT_WAIT.toMillis()) {
+                    if (!deadline.sleep(polling.interval())) {
                         throw new TaskFailure(FailureKind.TRANSIENT, e);
                     }
-                    Thread.sleep(GRANT_POLL);
                 }
             }
         }

@@ -14,13 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.provider.capsule.TestCapsuleNode;
@@ -66,10 +66,14 @@ final class TestJobNetwork implements AutoCloseable {
     final List<String> trustReports = new CopyOnWriteArrayList<>();
 
     final Set<PeerId> distrusted = ConcurrentHashMap.newKeySet();
+    /// Running members that the others suspect.
+    final Set<PeerId> unreachable = ConcurrentHashMap.newKeySet();
+
     final MemoryNetwork links = new MemoryNetwork(1, MemoryNetwork.Conditions.LOCAL);
     final Path files;
 
     private final Path directory;
+    private final AtomicLong skippedMillis = new AtomicLong();
     private final Map<PeerId, Member> members = new ConcurrentHashMap<>();
     private final Map<PeerId, Node> running = new ConcurrentHashMap<>();
     private final NetworkIdentity identity = Fakes.of(
@@ -161,6 +165,11 @@ final class TestJobNetwork implements AutoCloseable {
         return node;
     }
 
+    /// Advances the clocks of all members.
+    void skip(Duration time) {
+        skippedMillis.addAndGet(time.toMillis());
+    }
+
     void awaitNothingRuns() {
         await().until(() ->
                 market.isIdle() && running.values().stream().allMatch(node -> node.wasm.running.get() == 0));
@@ -209,7 +218,7 @@ final class TestJobNetwork implements AutoCloseable {
                     market.grants(id),
                     components,
                     directory.resolve(name + "-work"),
-                    InstantSource.system(),
+                    () -> Instant.now().plusMillis(skippedMillis.get()),
                     this));
             jobs.start();
         }
@@ -300,6 +309,7 @@ final class TestJobNetwork implements AutoCloseable {
                     Map.of(
                             "state",
                             a -> running.containsKey((PeerId) a.getFirst())
+                                            && !unreachable.contains((PeerId) a.getFirst())
                                     ? Presence.State.ALIVE
                                     : Presence.State.DEAD)));
         }

@@ -128,25 +128,30 @@ final class TestMarket {
         return service(
                 Market.class,
                 Map.of(
-                        "request", a -> request(member, (ResourceRequest) a.getFirst()),
-                        "cancel", a -> end((String) a.getFirst(), RequestStatus.State.CANCELLED),
-                        "find", a -> Optional.ofNullable(requests.get((String) a.getFirst())),
+                        "request",
+                        a -> request(member, (ResourceRequest) a.getFirst()),
+                        "cancel",
+                        a -> end((String) a.getFirst(), RequestStatus.State.CANCELLED),
+                        "retain",
+                        _ -> null,
+                        "find",
+                        a -> Optional.ofNullable(requests.get((String) a.getFirst())),
                         "requests",
-                                _ -> requests().stream()
-                                        .filter(status ->
-                                                requesters.get(status.id()).equals(member))
-                                        .toList(),
+                        _ -> requests().stream()
+                                .filter(status -> requesters.get(status.id()).equals(member))
+                                .toList(),
                         "offers",
-                                _ -> offers.entrySet().stream()
-                                        .map(offer -> new OfferStatus(
-                                                offer.getKey(),
-                                                OfferTerms.of(offer.getValue()),
-                                                offer.getValue(),
-                                                "",
-                                                1,
-                                                Set.of()))
-                                        .toList(),
-                        "listen", a -> listen(a.getFirst())));
+                        _ -> offers.entrySet().stream()
+                                .map(offer -> new OfferStatus(
+                                        offer.getKey(),
+                                        OfferTerms.of(offer.getValue()),
+                                        offer.getValue(),
+                                        "",
+                                        1,
+                                        Set.of()))
+                                .toList(),
+                        "listen",
+                        a -> listen(a.getFirst())));
     }
 
     @SuppressWarnings("unchecked")

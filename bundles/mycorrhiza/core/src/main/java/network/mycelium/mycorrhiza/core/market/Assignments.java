@@ -13,12 +13,14 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.auction.Match;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.support.deadline.DelayTracker;
 import network.mycelium.support.rate.Backoff;
 
 /// The matches that a broker has sent to providers. A request returns to the line if its provider refuses it, or if
 /// its requester does not withdraw it in time.
 final class Assignments {
-    private static final long TIMEOUT = 2_000;
+    private static final long MIN_TIMEOUT = 2_000;
+    private static final long MAX_TIMEOUT = 20_000;
 
     /// The providers that recently ignored an assignment.
     final Penalties silent;
@@ -28,12 +30,15 @@ final class Assignments {
     private final Runnable changed;
     private final Map<String, Assignment> pending = new LinkedHashMap<>();
     private final Map<PeerId, Long> lastMatched = new HashMap<>();
+    /// How long each provider takes to decide. A timeout counts as such a delay, and so doubles the next one.
+    private final Map<PeerId, DelayTracker> delays = new HashMap<>();
 
     private final class Assignment {
         private final String grant;
         private final QueuedRequest request;
         private final Match match;
         private final Timers.Timer timer = node.timers.timer(this::expire);
+        private final long sentAt = node.now();
         private boolean answered;
 
         Assignment(String grant, QueuedRequest request, Match match) {
@@ -42,8 +47,15 @@ final class Assignments {
             this.match = match;
         }
 
+        void measure() {
+            delaysOf(match.provider()).record(Math.min(node.now() - sentAt, MAX_TIMEOUT), node.now());
+        }
+
         void expire() {
-            if (!answered) {
+            if (stillQueued.test(request)) {
+                measure();
+            }
+            if (!answered && !node.timers.suspendedSince(sentAt)) {
                 silent.add(match.provider());
             }
             requeue("it did not complete the reservation");
@@ -86,7 +98,7 @@ final class Assignments {
         String grant = "g-" + HexFormat.of().toHexDigits(node.ports.random().nextLong());
         var assignment = new Assignment(grant, request, match);
         pending.put(grant, assignment);
-        assignment.timer.after(TIMEOUT);
+        assignment.timer.after(Math.clamp(2 * delaysOf(match.provider()).bound(node.now()), MIN_TIMEOUT, MAX_TIMEOUT));
         lastMatched.put(match.provider(), node.now());
         boolean retry = request.matchedBefore || request.attempt > 1;
         request.assignee = match.provider();
@@ -107,6 +119,7 @@ final class Assignments {
         if (assignment == null || !assignment.match.provider().equals(provider)) {
             return;
         }
+        assignment.measure();
         if (decision.getRefusal().isEmpty()) {
             assignment.answered = true;
         } else {
@@ -114,7 +127,12 @@ final class Assignments {
         }
     }
 
+    private DelayTracker delaysOf(PeerId provider) {
+        return delays.computeIfAbsent(provider, _ -> new DelayTracker(Duration.ofMinutes(1)));
+    }
+
     void membersChanged() {
+        delays.keySet().removeIf(provider -> !node.isMember(provider));
         lastMatched.keySet().removeIf(provider -> !node.isMember(provider));
         List.copyOf(pending.values()).stream()
                 .filter(assignment -> !node.isMember(assignment.match.provider()))

@@ -18,7 +18,6 @@ final class DemandSender {
     /// How often the broker is asked about waiting requests, in milliseconds.
     static final long POLL = 5_000;
 
-    private static final int MAX_SENDS = 3;
     private static final int BATCH_BYTES = 256 << 10;
 
     /// How long a fallback broker is used. Two brokers do not share one line, so the requests then return to the first.
@@ -28,6 +27,7 @@ final class DemandSender {
     final Penalties avoided;
 
     private final NodeContext node;
+    private final BrokerDelays delays;
     private final Timers.Timer flush;
     private final Timers.Timer check;
     private final Map<String, OpenRequest> waiting = new LinkedHashMap<>();
@@ -43,6 +43,7 @@ final class DemandSender {
 
     DemandSender(NodeContext node) {
         this.node = node;
+        this.delays = new BrokerDelays(node);
         this.flush = node.timers.timer(() -> send(false));
         this.check = node.timers.timer(this::check);
         this.avoided = new Penalties(node.timers, new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1)), () -> {
@@ -101,6 +102,7 @@ final class DemandSender {
 
     /// The waiting request that a broker's report acknowledges.
     Optional<OpenRequest> acknowledge(PeerId from, Wire.Place place) {
+        delays.responded(from);
         OpenRequest request = waiting.get(place.getId());
         if (request == null || request.attempt != place.getAttempt() || !from.equals(broker)) {
             return Optional.empty();
@@ -158,14 +160,14 @@ final class DemandSender {
         boolean ignored = false;
         for (Map.Entry<OpenRequest, Retry> entry : unacknowledged.entrySet()) {
             if (entry.getValue().at() <= node.now()) {
-                ignored |= entry.getValue().sends() >= MAX_SENDS;
+                ignored |= entry.getValue().sends() >= delays.maxSends();
                 unsent.add(entry.getKey());
             } else {
                 check.noLaterThan(entry.getValue().at());
             }
         }
         if (ignored) {
-            node.report(broker, Misconduct.DROPPED_REQUESTS, "As the broker, it ignored a request for 3 s.");
+            delays.ignoredBy(broker);
             List<PeerId> brokers = node.brokers();
             use(brokers.get((brokers.indexOf(broker) + 1) % brokers.size()));
         }

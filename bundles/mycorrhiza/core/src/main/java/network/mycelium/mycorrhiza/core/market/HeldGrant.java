@@ -1,5 +1,6 @@
 package network.mycelium.mycorrhiza.core.market;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
@@ -7,18 +8,17 @@ import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Job;
 import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.support.deadline.DelayTracker;
 
 /// The requester's side of one grant. It confirms, renews and meters the grant, and detects a silent provider.
 final class HeldGrant {
     /// The interval between renewals, in milliseconds.
     static final long RENEWAL = 10_000;
 
-    private static final long CONFIRMATION_TIMEOUT = 3_000;
-
-    /// The grant is lost this long after the last acknowledged renewal was sent.
+    /// The grant is lost this long, and its grace period, after the last acknowledged renewal was sent.
     private static final long TIMEOUT = 20_000;
 
-    /// How long a provider that has left the live members has to prove that it is reachable.
+    /// How long a provider that has left the live members has at least to prove that it is reachable.
     private static final long PROBE_TIMEOUT = 500;
 
     /// What happens to a grant without a message from its provider.
@@ -39,6 +39,7 @@ final class HeldGrant {
     private final Listener listener;
     private final Timers.Timer timer;
     private final long confirmedAt;
+    private final DelayTracker delays = new DelayTracker(Duration.ofMinutes(1));
     private boolean active;
     private long since;
     private long meteredUntil;
@@ -47,6 +48,8 @@ final class HeldGrant {
     private int number;
     private boolean pending = true;
     private long firstSent;
+    /// What the provider has agreed to; 0 unless the request is retained.
+    private long grace;
 
     HeldGrant(
             NodeContext node,
@@ -68,7 +71,7 @@ final class HeldGrant {
         this.meteredUntil = confirmedAt;
         this.firstSent = confirmedAt;
         this.heardAt = confirmedAt;
-        this.lostAt = confirmedAt + CONFIRMATION_TIMEOUT;
+        this.lostAt = confirmedAt + TIMEOUT;
     }
 
     boolean isActive() {
@@ -96,6 +99,9 @@ final class HeldGrant {
     void send() {
         Wire.Renew.Builder renew =
                 Wire.Renew.newBuilder().setGrant(id).setRequest(open.id).setNumber(number);
+        if (open.retained) {
+            renew.setGrace(Math.max(1, firstSent - confirmedAt));
+        }
         if (number == 0) {
             renew.setDuration(duration).setJobInput(open.job.map(Job::input).orElse(""));
         }
@@ -104,14 +110,16 @@ final class HeldGrant {
     }
 
     /// @return whether the message acknowledged the pending confirmation or renewal
-    boolean acknowledge(int acknowledged) {
-        if (!pending || acknowledged != number) {
+    boolean acknowledge(Wire.Renewed renewed) {
+        if (!pending || renewed.getNumber() != number) {
             return false;
         }
         pending = false;
         heardAt = node.now();
+        delays.record(Math.min(heardAt - firstSent, TIMEOUT), heardAt);
+        grace = open.retained ? Math.clamp(renewed.getGrace(), 0, ProvidedGrants.MAX_GRACE) : 0;
         // A provider that acknowledges forever and never ends a job does not keep the request.
-        lostAt = Math.min(firstSent, confirmedAt + duration + duration / 1000) + TIMEOUT;
+        lostAt = Math.min(firstSent, confirmedAt + duration + duration / 1000) + TIMEOUT + grace;
         wakeAt(firstSent + RENEWAL);
         return true;
     }
@@ -124,13 +132,19 @@ final class HeldGrant {
     }
 
     void probe() {
-        lostAt = Math.min(lostAt, node.now() + PROBE_TIMEOUT);
+        if (grace == 0) {
+            lostAt = Math.min(lostAt, node.now() + Math.max(PROBE_TIMEOUT, 2 * delays.bound(node.now())));
+        }
         renew();
     }
 
     /// Stops the timer, signs for the remaining use, and returns the final view of an active grant.
     Optional<Grant> close(Grant.State state, String reason) {
         timer.cancel();
+        // A grace period that ends without a response is not signed for.
+        if (pending && grace > 0) {
+            lostAt = Math.min(lostAt, firstSent + TIMEOUT);
+        }
         // The provider meters from the confirmation, even if the request is cancelled before the acknowledgement.
         if (active || state == Grant.State.COMPLETED) {
             meter();

@@ -195,6 +195,13 @@ public final class MarketNode {
         return requester().cancel(request);
     }
 
+    /// Lets the grants of a request outlast silence for as long again as they have lasted.
+    ///
+    /// @return whether the request is open
+    public boolean retain(String request) {
+        return requester().retain(request);
+    }
+
     /// Ends all grants and tells the other members. The offer and the open requests stay in the store. The node then
     /// ignores messages, and refuses changes with [IllegalStateException].
     public void stop() {

@@ -42,6 +42,9 @@ final class OpenRequest {
     /// Whether the request ever had an active grant, which meets its deadline.
     boolean started;
 
+    /// Whether its grants ask for a grace period.
+    boolean retained;
+
     boolean admitted;
     int attempt;
     int place;

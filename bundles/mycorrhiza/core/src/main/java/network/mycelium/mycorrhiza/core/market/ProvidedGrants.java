@@ -17,7 +17,6 @@ import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Job;
-import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.support.rate.Backoff;
 import network.mycelium.support.rate.TokenBuckets;
 
@@ -25,11 +24,14 @@ import network.mycelium.support.rate.TokenBuckets;
 /// inventory, and has one timer that ends it.
 final class ProvidedGrants {
     /// How long a reservation waits for its confirmation, in milliseconds.
-    static final long RESERVATION = 10_000;
+    static final long RESERVATION = 20_000;
 
     /// How long a grant lasts without a renewal. It is longer than the requester's timeout, so a requester never counts
     /// on capacity that was released for its silence.
     static final long LEASE = 25_000;
+
+    /// The most by which a requester can extend [#LEASE].
+    static final long MAX_GRACE = 30 * 60_000;
 
     private static final int MAX_ENDED = 2_000;
 
@@ -38,6 +40,7 @@ final class ProvidedGrants {
     private final Runnable changed;
     private final Penalties unconfirmed;
     private final Penalties unsigned;
+    private final Penalties slowStarts;
 
     /// A declined reservation is not metered, yet it takes capacity from the other members for a round.
     private final TokenBuckets<PeerId> declines =
@@ -50,76 +53,6 @@ final class ProvidedGrants {
     /// Repeats the outcome to a requester that missed it.
     private record Tombstone(PeerId requester, Wire.Ended message) {}
 
-    private final class Lease {
-        private final String id;
-        private final Wire.Reserved reserved;
-        private final PeerId requester;
-        private final Amounts amounts;
-        private final long reservedAt = node.now();
-        private final Timers.Timer timer = node.timers.timer(() -> onTimer(this));
-        private boolean active;
-        private Optional<Job> job = Optional.empty();
-        private long duration;
-        private long since;
-        private long renewedAt;
-        private int renewals;
-        private boolean disconnected;
-
-        Lease(Wire.Reserved reserved, PeerId requester, Amounts amounts) {
-            this.id = reserved.getAssignment().getGrant();
-            this.reserved = reserved;
-            this.requester = requester;
-            this.amounts = amounts;
-            this.duration = reserved.getAssignment().getDuration();
-        }
-
-        String request() {
-            return reserved.getAssignment().getRequest();
-        }
-
-        long until() {
-            return (active ? since : node.now()) + duration;
-        }
-
-        Grant view(Grant.State state, String reason) {
-            long until = state == Grant.State.ACTIVE ? until() : Math.min(until(), node.now());
-            return new Grant(
-                    id,
-                    request(),
-                    requester,
-                    node.self,
-                    amounts,
-                    new Price(reserved.getPrice()),
-                    state,
-                    node.timers.instant(since),
-                    node.timers.instant(until),
-                    reason);
-        }
-
-        void publish(Grant.State state, String reason) {
-            boolean firstChoice = !reserved.getAssignment().getRetry();
-            node.ports
-                    .events()
-                    .grantChanged(new GrantEvent(view(state, reason), GrantEvent.Side.PROVIDER, job, firstChoice));
-        }
-
-        void meter() {
-            long until = Math.min(until(), node.now());
-            auditor.used(requester, amounts, Math.max(0, until - renewedAt));
-            renewedAt = node.now();
-            disconnected = false;
-        }
-
-        /// A requester that could not reach this node has given the grant up, and does not sign for its last part.
-        void meterLastPart() {
-            if (active && !disconnected && !node.timers.suspendedSince(renewedAt)) {
-                long charged =
-                        Math.min(until(), node.now()) - renewedAt + shortfall(Math.min(duration, node.now() - since));
-                auditor.used(requester, amounts, Math.max(0, charged));
-            }
-        }
-    }
-
     /// @param changed called when the free capacity or the blocked requesters change
     ProvidedGrants(NodeContext node, ReceiptAuditor auditor, Runnable changed) {
         this.node = node;
@@ -128,6 +61,8 @@ final class ProvidedGrants {
         this.unconfirmed =
                 new Penalties(node.timers, new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(10)), changed);
         this.unsigned = new Penalties(node.timers, new Backoff(Duration.ofMinutes(1), Duration.ofHours(24)), changed);
+        this.slowStarts =
+                new Penalties(node.timers, new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1)), changed);
     }
 
     /// What a grant that lasted this long is charged in addition. Each grant takes its capacity for at least one round.
@@ -152,7 +87,8 @@ final class ProvidedGrants {
     }
 
     List<PeerId> blocked() {
-        return Stream.concat(unsigned.active().stream(), unconfirmed.active().stream())
+        return Stream.of(unsigned, unconfirmed, slowStarts)
+                .flatMap(penalties -> penalties.active().stream())
                 .distinct()
                 .limit(WireValues.MAX_LIST)
                 .toList();
@@ -173,10 +109,10 @@ final class ProvidedGrants {
 
     /// @return the reason for a refusal
     Optional<String> reserve(Wire.Reserved reserved, PeerId requester, Amounts amounts) {
-        if (unsigned.contains(requester) || unconfirmed.contains(requester)) {
+        if (unsigned.contains(requester) || unconfirmed.contains(requester) || slowStarts.contains(requester)) {
             return Optional.of("it blocks the requester for now");
         }
-        var lease = new Lease(reserved, requester, amounts);
+        var lease = new Lease(node, auditor, reserved, requester, amounts, this::onTimer);
         Optional<String> refusal = node.ports.inventory().reserve(lease.id, requester, amounts);
         if (refusal.isEmpty()) {
             leases.put(lease.id, lease);
@@ -211,14 +147,18 @@ final class ProvidedGrants {
             audit(requester);
         }
         if (leases.containsKey(id)) {
-            lease.timer.at(Math.min(lease.until(), lease.renewedAt + LEASE));
+            if (renew.getNumber() == lease.renewals) {
+                lease.grace = Math.clamp(renew.getGrace(), 0, Math.clamp(lease.renewedAt - lease.since, 1, MAX_GRACE));
+            }
+            lease.timer.at(Math.min(lease.until(), lease.lapsesAt()));
             node.send(
                     requester,
                     NodeContext.message()
                             .setRenewed(Wire.Renewed.newBuilder()
                                     .setGrant(id)
                                     .setRequest(request)
-                                    .setNumber(renew.getNumber())));
+                                    .setNumber(renew.getNumber())
+                                    .setGrace(lease.grace)));
         }
     }
 
@@ -249,7 +189,11 @@ final class ProvidedGrants {
         if (lease == null || !lease.requester.equals(requester)) {
             return;
         }
-        if (lease.active && release.getLost()) {
+        if (lease.active && release.getLost() && node.now() - lease.since < HeldGrant.RENEWAL) {
+            // This node started too slowly for a requester of an earlier release.
+            end(lease, Wire.EndCause.END_CAUSE_LAPSED, "The requester lost the grant.");
+            slowStarts.add(requester);
+        } else if (lease.active && release.getLost()) {
             lapse(lease, "The requester lost the grant.");
         } else {
             complete(lease, Wire.EndCause.END_CAUSE_COMPLETED, "", "The requester released the grant.");
@@ -308,13 +252,13 @@ final class ProvidedGrants {
             node.send(lease.requester, NodeContext.message().setReserved(lease.reserved));
             lease.timer.at(Math.min(now + NodeContext.RETRY, lease.reservedAt + RESERVATION));
         } else if (!lease.active) {
-            end(lease, Wire.EndCause.END_CAUSE_LAPSED, "The reservation was not confirmed within 10 s.");
+            end(lease, Wire.EndCause.END_CAUSE_LAPSED, "The reservation was not confirmed within 20 s.");
             if (blockIfAtFault(lease.requester, lease.reservedAt)) {
                 node.report(
                         lease.requester, Misconduct.NOT_CONFIRMED, "It did not confirm the grant " + lease.id + ".");
             }
-        } else if (now >= lease.renewedAt + LEASE) {
-            lapse(lease, "The grant was not renewed for 25 s.");
+        } else if (now >= lease.lapsesAt()) {
+            lapse(lease, "The grant was not renewed for %d s.".formatted((LEASE + lease.grace) / 1000));
         } else if (lease.job.isPresent()) {
             String reason = "The job exceeded the request's duration.";
             complete(lease, Wire.EndCause.END_CAUSE_JOB_FAILED, reason, reason);

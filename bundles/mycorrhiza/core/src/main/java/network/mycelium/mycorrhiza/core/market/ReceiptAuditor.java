@@ -34,6 +34,9 @@ final class ReceiptAuditor {
         /// A receipt can overtake the renewal at which this node measures the same use.
         private Consumption signedAhead = Consumption.NONE;
 
+        /// Until when a receipt for a grace period may arrive.
+        private long awaitedUntil;
+
         Consumption credit() {
             return Consumption.of(mostHeld, CREDIT);
         }
@@ -70,9 +73,17 @@ final class ReceiptAuditor {
         return debt;
     }
 
+    /// The requester can sign for a grace period only after it has ended. One that is in debt gets no such delay.
+    void awaitReceipt(PeerId requester) {
+        Debt debt = debtOf(requester);
+        if (covers(debt.credit(), debt.unsigned)) {
+            debt.awaitedUntil = node.now() + CREDIT.toMillis();
+        }
+    }
+
     boolean exceedsCredit(PeerId requester) {
         Debt debt = debts.get(requester);
-        return debt != null && !covers(debt.credit(), debt.unsigned);
+        return debt != null && node.now() >= debt.awaitedUntil && !covers(debt.credit(), debt.unsigned);
     }
 
     void writeOff(PeerId requester) {

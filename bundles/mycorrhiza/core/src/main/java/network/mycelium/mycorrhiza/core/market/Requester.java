@@ -113,6 +113,14 @@ final class Requester implements HeldGrant.Listener {
                 "This node has no request \"%s\". See `market requests`.".formatted(WireValues.reason(id))));
     }
 
+    boolean retain(String id) {
+        OpenRequest request = open.get(id);
+        if (request != null) {
+            request.retained = true;
+        }
+        return request != null;
+    }
+
     Optional<RequestStatus> find(String id) {
         OpenRequest request = open.get(id);
         return request == null ? Optional.ofNullable(ended.get(id)) : Optional.of(request.status());
@@ -223,7 +231,7 @@ final class Requester implements HeldGrant.Listener {
         OpenRequest request = open.get(renewed.getRequest());
         if (request == null || !holds(request, provider, renewed.getGrant())) {
             release(provider, WireValues.id(renewed.getGrant()), true);
-        } else if (request.grant.acknowledge(renewed.getNumber())) {
+        } else if (request.grant.acknowledge(renewed)) {
             start(request);
             request.save(node.ports.store());
         }

@@ -41,8 +41,8 @@ class MarketFaultTest {
                 node -> node.ignores = (_, message) -> message.hasRenew());
         faults.forEach(fault -> MarketScenario.shared(s -> {
             fault.accept(s.cheap());
-            s.awaitGrant(3.2, s.request(4, 60), s.dear());
-            s.run(10);
+            s.awaitGrant(20.2, s.request(4, 60), s.dear());
+            s.run(20);
             assertThat(s.cheap().reservations).isEmpty();
         }));
     }
@@ -54,7 +54,7 @@ class MarketFaultTest {
             IntStream.range(0, 50).forEach(_ -> s.request(4, 60));
             s.run(1);
             String honest = s.broker().request(SimulatedMarket.cpus(4, 60));
-            s.market().await(10, () -> s.broker().state(honest) == RequestStatus.State.GRANTED);
+            s.market().await(20, () -> s.broker().state(honest) == RequestStatus.State.GRANTED);
             assertThat(s.cheap().reports).contains(new SimulatedNode.Report(s.user().peer, Misconduct.NOT_CONFIRMED));
         });
     }
@@ -89,6 +89,7 @@ class MarketFaultTest {
             String id = s.request(4, 5);
             s.awaitGrant(3.5, id, s.cheap());
             assertThat(s.user().core.broker()).contains(s.cheap().peer);
+            s.run(20);
             assertThat(s.user().reports)
                     .containsExactly(new SimulatedNode.Report(s.broker().peer, Misconduct.DROPPED_REQUESTS));
 

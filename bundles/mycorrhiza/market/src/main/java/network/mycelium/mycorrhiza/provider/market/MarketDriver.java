@@ -16,7 +16,9 @@ import network.mycelium.mycorrhiza.core.market.MarketNode;
 import network.mycelium.mycorrhiza.core.market.MarketPorts;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.GrantExecutor;
+import network.mycelium.mycorrhiza.market.MarketException;
 import network.mycelium.mycorrhiza.market.RequestStatus;
+import network.mycelium.node.command.TerminalText;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.trust.Trust;
 
@@ -210,5 +212,10 @@ final class MarketDriver implements AutoCloseable {
             });
             timers.join();
         }
+    }
+
+    static MarketException unknown(String id) {
+        return new MarketException(
+                "This node has no request %s. `market requests` lists its requests.".formatted(TerminalText.line(id)));
     }
 }

@@ -36,7 +36,7 @@ final class MarketTransport implements MarketPorts.Transport, AutoCloseable {
     private static final Logger LOG = System.getLogger(MarketTransport.class.getName());
     private static final int MAX_BATCH_BYTES = 2 * MarketNode.MAX_MESSAGE_BYTES;
     private static final int MAX_QUEUED_BYTES = 2 * MAX_BATCH_BYTES;
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
     private static final Duration LAST_MESSAGES = Duration.ofMillis(500);
 
     private static final class Outbox {

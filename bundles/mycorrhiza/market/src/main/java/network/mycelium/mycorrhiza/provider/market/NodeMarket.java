@@ -31,7 +31,6 @@ import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.mycorrhiza.mesh.NodeType;
 import network.mycelium.mycorrhiza.mesh.Topology;
-import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.Database;
 import network.mycelium.storage.Stores;
@@ -336,17 +335,17 @@ public final class NodeMarket implements Market {
 
     RequestStatus await(String id, Predicate<RequestStatus> reached, Duration timeout)
             throws MarketException, InterruptedException {
-        return driver.await(id, reached, timeout).orElseThrow(() -> unknown(id));
-    }
-
-    static MarketException unknown(String id) {
-        return new MarketException(
-                "This node has no request %s. `market requests` lists its requests.".formatted(TerminalText.line(id)));
+        return driver.await(id, reached, timeout).orElseThrow(() -> MarketDriver.unknown(id));
     }
 
     @Override
     public RequestStatus cancel(String id) throws MarketException {
         return driver.call(node -> node.cancel(id));
+    }
+
+    @Override
+    public void retain(String id) {
+        driver.call(node -> node.retain(id));
     }
 
     @Override

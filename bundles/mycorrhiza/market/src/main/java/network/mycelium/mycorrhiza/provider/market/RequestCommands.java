@@ -276,7 +276,7 @@ public final class RequestCommands extends MarketCommandGroup {
 
     /// Names the member that has the request, if this node serves it or the broker has it in line.
     private MarketException notOwn(String command, String prefix) {
-        MarketException unknown = NodeMarket.unknown(prefix);
+        MarketException unknown = MarketDriver.unknown(prefix);
         if (prefix.length() < SHORTEST_ID) {
             return unknown;
         }

@@ -37,7 +37,8 @@ import network.mycelium.support.loop.ControlLoop;
 final class MeshDriver implements MeshNetwork, ConnectionListener {
     static final String PROTOCOL = "/mycelium/card/1";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(4);
     /// Changes that come close together share one pass.
     private static final Duration SPACING = Duration.ofMillis(100);
 
@@ -90,7 +91,7 @@ final class MeshDriver implements MeshNetwork, ConnectionListener {
     /// Withdraws the card, and ends all threads.
     void stop() throws Exception {
         loop.close();
-        loop.join(TIMEOUT);
+        loop.join(STOP_TIMEOUT);
         synchronized (lock) {
             closed = true;
             member.withdraw(now());
@@ -101,7 +102,7 @@ final class MeshDriver implements MeshNetwork, ConnectionListener {
         calls.forEach(Thread::interrupt);
         gossip.awaitPushes(Duration.ofSeconds(1));
         for (Thread call : calls) {
-            call.join(TIMEOUT.toMillis());
+            call.join(STOP_TIMEOUT.toMillis());
         }
     }
 
