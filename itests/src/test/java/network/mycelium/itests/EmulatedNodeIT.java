@@ -89,13 +89,10 @@ class EmulatedNodeIT {
         Path java = temp.resolve("java");
         execute(Map.of(), FOREIGN, uname, "wrap", dist.resolve("runtime"), java).ok();
 
-        // An emulated JVM can pause for many seconds, and this test is not about failure detection.
-        String timeout = "suspect.heartbeats = 60";
-        NodeProcess founder =
-                network.set("network.mycelium.membership", timeout).founder();
+        NodeProcess founder = network.founder();
         Path config = Files.createDirectories(temp.resolve("edge/config"));
         Files.writeString(config.resolve("network.mycelium.libp2p.conf"), "listen = /ip4/127.0.0.1/tcp/0\n");
-        Files.writeString(config.resolve("network.mycelium.membership.conf"), timeout);
+
         NodeProcess edge = NodeProcess.launch(List.of("env", "MYCELIUM_JAVA_HOME=" + java), dist, config.getParent());
         network.join(founder, network.add(edge), "edge");
         network.publish(founder, "1.0.0");

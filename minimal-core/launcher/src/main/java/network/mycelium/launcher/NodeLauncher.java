@@ -21,6 +21,8 @@ import network.mycelium.launcher.verify.TrustedCore;
 /// Entry point of the node process and of its command line client. Verifies the core, then hands over to
 /// [CoreFramework]: no class of the core is touched before.
 public final class NodeLauncher {
+    private static final int MIN_CARRIERS = 4;
+
     private NodeLauncher() {}
 
     public static void main(String[] args) {
@@ -50,6 +52,9 @@ public final class NodeLauncher {
     }
 
     private static int runNode(Options options) throws LaunchException, IOException {
+        // Virtual threads are not preempted. With one carrier for each CPU, heartbeats would wait for a component load.
+        int carriers = Math.max(MIN_CARRIERS, Runtime.getRuntime().availableProcessors());
+        System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", Integer.toString(carriers));
         while (true) {
             try {
                 int exit = runInHome(options);

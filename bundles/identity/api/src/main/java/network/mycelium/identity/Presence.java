@@ -18,7 +18,7 @@ public interface Presence {
     /// | state | when | what follows |
     /// |---|---|---|
     /// | alive | | |
-    /// | suspected | 3 s of silence; at once if its connection broke and a dial is refused | not in [#present] |
+    /// | suspected | 3 s of silence, or see [#delay]; at once if a dial is refused | not in [#present] |
     /// | released | 10 s later, if most watchers agree | nothing more |
     /// | dead | 12 s after it was suspected, later if few confirm it; or never heard | nobody watches it |
     ///
@@ -39,6 +39,16 @@ public interface Presence {
 
     /// Those that are alive, in the order of the peer ids.
     List<Present> present();
+
+    /// By how much a member's heartbeats, or this node's own timers, were late at worst in the last minutes; at most
+    /// 10 s. Failure detection allows for three times this delay. A caller that does more than
+    /// reroute traffic when a
+    /// member is suspected allows for more. Zero for a member whose host refuses connections.
+    ///
+    /// @since 3.12
+    default Duration delay(PeerId peer) {
+        return Duration.ZERO;
+    }
 
     /// The state of a member. Any other peer is reported as dead.
     State state(PeerId peer);

@@ -24,7 +24,8 @@ import org.osgi.service.metatype.annotations.Option;
     int heartbeat_millis() default 1000;
 
     @AttributeDefinition(
-            description = "Heartbeats that a member may miss before it is suspected; 3 to 60",
+            description = "Heartbeats that a member may miss before it is suspected, or more if its heartbeats"
+                    + " have been late; 3 to 60",
             min = "" + Timing.MIN_HEARTBEATS,
             max = "" + MAX_HEARTBEATS)
     int suspect_heartbeats() default 3;

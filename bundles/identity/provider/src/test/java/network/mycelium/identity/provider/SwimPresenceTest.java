@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Presence.State;
@@ -85,5 +86,24 @@ class SwimPresenceTest extends TestNodes {
         await().untilAsserted(() ->
                 assertThat(other.presence.state(member.swarm.id())).isEqualTo(State.DEAD));
         assertThat(seen(other, member)).isEmpty();
+    }
+
+    @Test
+    void a_listener_that_waits_for_the_disk_holds_up_no_message() throws Exception {
+        TestNode founder = founder();
+        TestNode member = joined(founder, "member", Access.STANDARD);
+        var disk = new CompletableFuture<Void>();
+        member.presence.listen(disk::join);
+        try {
+            founder.presence.report(new byte[] {1});
+            await().until(() -> disk.getNumberOfDependents() > 0);
+
+            member.presence.report(new byte[] {2});
+
+            await().untilAsserted(() -> assertThat(seen(founder, member))
+                    .hasValueSatisfying(one -> assertThat(one.report()).containsExactly(2)));
+        } finally {
+            disk.complete(null);
+        }
     }
 }

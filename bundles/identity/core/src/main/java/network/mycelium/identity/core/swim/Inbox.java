@@ -89,12 +89,15 @@ final class Inbox {
             own.say(alive.version().next(), now);
             return;
         }
-        news.complete(alive, from, now).ifPresent(whole -> accept(whole, from));
+        news.complete(alive, from, now).ifPresent(whole -> accept(whole, from, now));
     }
 
-    private void accept(Alive alive, Neighbour from) {
+    private void accept(Alive alive, Neighbour from, long now) {
         long place = alive.place();
         boolean back = suspicions.isDead(place) || members.get(place).isEmpty();
+        members.get(place)
+                .ifPresent(known -> neighbours.announced(
+                        place, known.version().run() < alive.version().run(), now));
         suspicions.end(place);
         if (members.put(alive)) {
             if (back) {

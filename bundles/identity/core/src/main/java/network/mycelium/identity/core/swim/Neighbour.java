@@ -9,7 +9,14 @@ import network.mycelium.identity.core.swim.message.Message.Pace;
 
 /// A member with whom this node has a link, or should have one.
 final class Neighbour {
+    /// A member is missed when its heartbeat is this many times as late as the worst one of the last minutes.
+    private static final int MARGIN = 3;
+
     final long place;
+    private final Lateness ownPauses;
+    private Lateness lateness = new Lateness();
+    /// Whether a heartbeat has been expected since its last message.
+    private boolean expected;
     boolean linked;
     /// Whether a message of it has ever arrived.
     boolean met;
@@ -40,8 +47,9 @@ final class Neighbour {
 
     final Set<Long> doubts = new LinkedHashSet<>();
 
-    Neighbour(long place, long now) {
+    Neighbour(long place, Lateness ownPauses, long now) {
         this.place = place;
+        this.ownPauses = ownPauses;
         this.heard = now;
     }
 
@@ -55,13 +63,46 @@ final class Neighbour {
         return theirs != Pace.NORMAL && ours != Pace.NORMAL;
     }
 
-    /// After how much silence it is missed.
-    long timeout(Timing timing) {
-        boolean eco = theirs == Pace.ACCEPTED || theirs == Pace.ECO && ours != Pace.NORMAL;
-        return timing.silence() * (eco ? Timing.ECO_SILENCE : 1);
+    /// The configured silence after which it is missed.
+    long minTimeout(Timing timing) {
+        return timing.silence() * (sendsEco() ? Timing.ECO_SILENCE : 1);
     }
 
-    void hear(long now) {
+    /// After how much silence it is missed, given the measured delays.
+    long timeout(Timing timing) {
+        return Math.max(minTimeout(timing), theirBeat(timing) + MARGIN * delay());
+    }
+
+    /// By how much its next heartbeat may be late: through its pauses, the link, or the pauses of this node.
+    long delay() {
+        return Math.max(lateness.worst(), ownPauses.worst());
+    }
+
+    private boolean sendsEco() {
+        return theirs == Pace.ACCEPTED || theirs == Pace.ECO && ours != Pace.NORMAL;
+    }
+
+    private long theirBeat(Timing timing) {
+        return timing.beat() * (sendsEco() ? Timing.ECO_BEAT : 1);
+    }
+
+    /// The time for which it was down is no delay.
+    void restarted() {
+        lateness = new Lateness();
+        expected = false;
+    }
+
+    /// It was taken for dead, and has been running all the time.
+    void refuted(Timing timing, long now) {
+        lateness.record(minTimeout(timing), now);
+    }
+
+    void hear(Timing timing, long now) {
+        if (expected && watched) {
+            // Capped, so that each refuted suspicion triples the timeout, and one long outage does no more.
+            lateness.record(Math.min(now - spoke - theirBeat(timing), timeout(timing)), now);
+        }
+        expected = watched;
         heard = now;
         spoke = now;
         met = true;

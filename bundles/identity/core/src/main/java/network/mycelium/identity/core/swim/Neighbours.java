@@ -33,6 +33,7 @@ final class Neighbours {
     private final Output output;
     private final Map<Long, Neighbour> all = new LinkedHashMap<>();
     private final Health health = new Health();
+    private final Lateness pauses = new Lateness();
     private Set<Long> wanted = Set.of();
     private boolean stale = true;
     private boolean eco;
@@ -106,7 +107,7 @@ final class Neighbours {
     }
 
     Neighbour link(long place, long now) {
-        Neighbour one = all.computeIfAbsent(place, p -> new Neighbour(p, now));
+        Neighbour one = all.computeIfAbsent(place, p -> new Neighbour(p, pauses, now));
         one.linked = true;
         one.refused = false;
         one.heard = now;
@@ -139,10 +140,17 @@ final class Neighbours {
         chosen.addAll(far(chosen));
         for (long place : chosen) {
             // Who was never linked has time to become so.
-            all.computeIfAbsent(place, p -> new Neighbour(p, now + 2 * timing.silence()));
+            all.computeIfAbsent(place, p -> new Neighbour(p, pauses, now + 2 * timing.silence()));
         }
         all.values().removeIf(one -> !one.linked && !chosen.contains(one.place));
-        all.values().forEach(one -> one.watched = around.contains(one.place));
+        for (Neighbour one : all.values()) {
+            boolean watched = around.contains(one.place);
+            if (watched && !one.watched) {
+                // Its heartbeats were further apart until now.
+                one.nextBeat = Math.min(one.nextBeat, now + one.beat(timing));
+            }
+            one.watched = watched;
+        }
         boolean changed = !chosen.equals(wanted);
         wanted = chosen;
         return changed;
@@ -172,6 +180,29 @@ final class Neighbours {
         health.worse(now);
     }
 
+    /// Measures by how much this node's own timer was late.
+    void woke(long late, long now) {
+        pauses.record(late, now);
+    }
+
+    /// Adjusts what is known of a member's delays to its new announcement.
+    ///
+    /// @param restarted whether it is of a later run than the one before
+    void announced(long place, boolean restarted, long now) {
+        Neighbour one = all.get(place);
+        if (one != null && restarted) {
+            one.restarted();
+        } else if (one != null && suspicions.isDead(place)) {
+            one.refuted(timing, now);
+        }
+    }
+
+    /// See [Swim#delay].
+    long delay(long place) {
+        Neighbour one = all.get(place);
+        return one == null ? pauses.worst() : one.refused ? 0 : one.delay();
+    }
+
     void excuse(long millis) {
         all.values().forEach(one -> one.excuse(millis));
     }
@@ -195,7 +226,7 @@ final class Neighbours {
     }
 
     private long asksAfter(Neighbour one) {
-        return one.timeout(timing) * 2 / 3;
+        return one.minTimeout(timing) * 2 / 3;
     }
 
     /// Whether a member that this node watches is overdue.
@@ -253,7 +284,7 @@ final class Neighbours {
                 continue;
             }
             long silence = silence(one, now);
-            if (one.refused || silence >= tolerance * one.timeout(timing)) {
+            if (one.refused || silence >= Math.max(tolerance * one.minTimeout(timing), one.timeout(timing))) {
                 missed.add(one);
             } else if (silence >= asksAfter(one) && now - one.asked >= ASK_AGAIN) {
                 one.asked = now;

@@ -165,7 +165,7 @@ public final class Swim {
         if (sender == null || !sender.linked || sender.forged >= Intake.MAX_FORGED) {
             return;
         }
-        sender.hear(now);
+        sender.hear(timing, now);
         Optional<Case> missed = suspicions.get(from);
         if (missed.isPresent() && missed.get().own) {
             missed.get().own = false;
@@ -194,6 +194,7 @@ public final class Swim {
             return;
         }
         awake(now);
+        neighbours.woke(now - due, now);
         lastTick = now;
         if (neighbours.choose(now)) {
             output.changed(self);
@@ -247,6 +248,8 @@ public final class Swim {
         long overdue = now - due;
         if (overdue >= Math.min(LATE, timing.silence() / 3)) {
             due = now;
+            // One long pause, such as a suspended laptop, says little about the next.
+            neighbours.woke(Math.min(overdue, timing.silence()), now);
             neighbours.distrust(now);
             neighbours.excuse(overdue);
             suspicions.excuse(overdue);
@@ -269,6 +272,12 @@ public final class Swim {
     public long silence(long place, long now) {
         Neighbour one = neighbours.get(place);
         return one == null || !one.linked ? 0 : Math.max(0, now - one.heard);
+    }
+
+    /// By how much a member's heartbeats or this node's timers were late at worst in the last minutes. It is 0 for a
+    /// member whose host refuses connections, because that member is not slow.
+    public long delay(long place) {
+        return neighbours.delay(place);
     }
 
     /// A member that this node receives messages from is alive. If it receives none at all, it can judge no member.

@@ -15,6 +15,8 @@
 /// 9. News goes to each neighbour once: those on the ring, and three far ones by rendezvous hashing.
 /// 10. Now and then neighbours compare a sum over all they know; if it differs, sums of 64 parts, then versions.
 /// 11. A node that was paused or suspected doubles or triples its timeouts for a while.
+/// 12. The three seconds of step 4 are a minimum. A watcher measures how late heartbeats and its own timers are, as a
+///     phi accrual detector does, and waits for three times the worst recent delay.
 ///
 /// Invariants: a member's newest announcement counts, whatever the order of arrival. No member announces for another.
 /// Fewer than half of a member's watchers never make it suspected, and never dead if it responds. An outdated

@@ -47,7 +47,8 @@ class EcoTest {
         List<Node> ignored = List.of(except);
         long longest = 0;
         for (int round = 0; round < 15; round++) {
-            simulation.run(Duration.ofMillis(60_200));
+            // Until the last pause no longer lengthens the timeout.
+            simulation.run(Duration.ofMinutes(20).plusMillis(200));
             long begin = simulation.nowMillis();
             victim.pause(9000);
             while (network.nodes.stream()

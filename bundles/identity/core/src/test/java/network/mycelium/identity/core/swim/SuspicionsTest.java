@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class SuspicionsTest {
     private static final Version FIRST = new Version(1, 1);
 
-    private final Neighbour from = new Neighbour(99, 0);
+    private final Neighbour from = new Neighbour(99, new Lateness(), 0);
 
     /// Of 21 members, where 6 to 10 and 12 to 16 watch 11.
     static Suspicions suspicions() {

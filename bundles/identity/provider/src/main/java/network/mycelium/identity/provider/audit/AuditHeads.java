@@ -91,7 +91,7 @@ public final class AuditHeads {
 
     /// This node's, signed; empty while its log is.
     public synchronized byte[] own() {
-        AuditLog.Head head = log.head();
+        AuditLog.Head head = log.lastHead();
         if (head.number() == 0) {
             return new byte[0];
         }
@@ -172,16 +172,22 @@ public final class AuditHeads {
         return head(opened.payload(), envelope);
     }
 
-    public synchronized void save() {
-        if (!changed) {
-            return;
-        }
+    /// Writes outside the lock, which heartbeats need. One thread at a time.
+    public void save() {
         var out = new ProtoWriter();
-        heard.values().forEach(all -> all.forEach(head -> out.bytes(1, head.envelope)));
+        synchronized (this) {
+            if (!changed) {
+                return;
+            }
+            changed = false;
+            heard.values().forEach(all -> all.forEach(head -> out.bytes(1, head.envelope)));
+        }
         try {
             AtomicFiles.writePrivate(file, out.toBytes());
-            changed = false;
         } catch (IOException e) {
+            synchronized (this) {
+                changed = true;
+            }
             LOG.log(Level.WARNING, "{0} cannot be written: {1}", file, e.getMessage());
         }
     }

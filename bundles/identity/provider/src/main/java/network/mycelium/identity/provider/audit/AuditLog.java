@@ -43,7 +43,7 @@ public final class AuditLog {
     private final Path file;
     private final int maxFile;
     /// Null before the file was read.
-    private Head head;
+    private volatile Head head;
 
     public AuditLog(Path file) {
         this(file, MAX_FILE);
@@ -52,6 +52,12 @@ public final class AuditLog {
     public AuditLog(Path file, int maxFile) {
         this.file = file;
         this.maxFile = maxFile;
+    }
+
+    /// As [#head], but does not wait for an entry that is being written.
+    Head lastHead() {
+        Head known = head;
+        return known == null ? head() : known;
     }
 
     /// A damaged log is gone on with, so that what is done now is on record; reading it tells where it was damaged.

@@ -37,6 +37,11 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
     private static final int ENOUGH = 12;
     private static final int AT_ONCE = 3;
     private static final Duration SILENCE = Duration.ofSeconds(3);
+    /// For a peer that has not been heard yet, so that nothing is known of its delays.
+    private static final Duration FIRST_SILENCE = Duration.ofSeconds(20);
+    /// Closing a connection ends all its streams, so it allows for more delay than a suspicion does.
+    private static final int DELAYS = 6;
+
     private static final Duration PERIOD = Duration.ofSeconds(2);
     /// While only dead members are missing, a node that saves power dials them at this period.
     private static final Duration ECO_PERIOD = Duration.ofSeconds(6);
@@ -158,7 +163,8 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
 
     private void dropIfDead(Connection connection) {
         try {
-            if (isDead(host, connection)) {
+            PeerId peer = connection.peer();
+            if (isDead(host, connection, pingTimeout(presence.state(peer), presence.delay(peer)))) {
                 LOG.log(Level.DEBUG, "{0} does not respond; its connection is closed", connection.peer());
                 connection.close();
             }
@@ -167,11 +173,16 @@ public final class MemberConnections implements ConnectionListener, AutoCloseabl
         }
     }
 
+    static Duration pingTimeout(Presence.State state, Duration delay) {
+        Duration least = state == Presence.State.DEAD ? FIRST_SILENCE : SILENCE;
+        return Collections.max(List.of(least, delay.multipliedBy(DELAYS)));
+    }
+
     /// A busy machine is silent too, and answers. Over a line that is full the answer comes late, but something comes.
-    static boolean isDead(Host host, Connection connection) {
+    static boolean isDead(Host host, Connection connection, Duration timeout) {
         long before = connection.bytesIn();
         try {
-            host.ping(connection.peer(), SILENCE);
+            host.ping(connection.peer(), timeout);
             return false;
         } catch (IOException e) {
             return connection.bytesIn() == before;

@@ -17,7 +17,7 @@ import network.mycelium.libp2p.PeerId;
 /// A link to each member that is connected: one stream out, as long as the connection lives. Thread-safe.
 final class Links implements AutoCloseable {
     private static final Logger LOG = System.getLogger(Links.class.getName());
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// Told when a link is there, and when it ended; each on a thread of the link.
     interface Listener {

@@ -24,7 +24,8 @@ import network.mycelium.support.loop.ControlLoop;
 
 /// Gives [Swim] its clock, its streams and its disk. One thread at a time works on it: its own at each deadline, and
 /// those of
-/// the streams on which other members speak. Nobody waits for a peer while it holds the lock.
+/// the streams on which other members speak. Nobody waits for a peer or the disk while it holds the lock.
+/// Listeners and files have a loop of their own, so that no heartbeat waits for them.
 final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     /// How often links and addresses are checked: soon after a link ended, and otherwise.
     private static final Duration RELINK = Duration.ofSeconds(1);
@@ -49,12 +50,16 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     private final Supplier<byte[]> telling;
     private final Supplier<PresenceSettings> settings;
     private final Runnable listener;
-    /// Guarded by itself, as is what was told last.
+    /// Guarded by itself.
     private final Swim swim;
+    /// Orders the changes of the roster, and guards what was told last. Taken before the lock of the core.
+    private final Object updates = new Object();
 
     private byte[] told;
     private final ControlLoop loop;
-    private long looked = System.nanoTime() - LOOK.toNanos();
+    private final ControlLoop upkeep = ControlLoop.adaptive("presence upkeep", RELINK, this::upkeep);
+
+    private volatile long looked = System.nanoTime() - LOOK.toNanos();
     private long nextSave = System.nanoTime() + SAVE.toNanos();
 
     /// Whether a link ended, or failed to open, since they were last checked.
@@ -97,6 +102,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     }
 
     void start() {
+        upkeep.start();
         loop.start();
     }
 
@@ -146,7 +152,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     @Override
     public void failed(PeerId peer) {
         unlinked = true;
-        loop.wakeAfter(RELINK);
+        upkeep.wakeAfter(RELINK);
     }
 
     @Override
@@ -177,41 +183,56 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
 
     /// Somebody joined, left, or has another key now.
     void membersChanged() {
-        apply((core, now) -> {
+        synchronized (updates) {
             Map<Long, PeerId> before = roster.places();
             roster.refresh();
             Map<Long, PeerId> after = roster.places();
-            after.keySet().stream()
-                    .filter(place -> !before.containsKey(place))
-                    .forEach(place -> core.admitted(place, now));
-            before.keySet().stream()
-                    .filter(place -> !after.containsKey(place))
-                    .forEach(place -> core.forget(place, now));
-        });
+            apply((core, now) -> {
+                after.keySet().stream()
+                        .filter(place -> !before.containsKey(place))
+                        .forEach(place -> core.admitted(place, now));
+                before.keySet().stream()
+                        .filter(place -> !after.containsKey(place))
+                        .forEach(place -> core.forget(place, now));
+            });
+        }
         // A peer that is connected already may be a member now.
         unlinked = true;
-        loop.wakeAfter(RELINK);
+        upkeep.wakeAfter(RELINK);
     }
 
     /// Says to all what this node tells of itself, if that is something else now.
     void tell() {
-        apply((core, now) -> {
+        synchronized (updates) {
             byte[] next = telling.get();
             if (!Arrays.equals(next, told)) {
                 told = next;
-                core.report(next, now);
+                apply((core, now) -> core.report(next, now));
             }
-        });
+        }
     }
 
     private Duration step() {
-        long nanos = System.nanoTime();
         PresenceSettings current = settings.get();
         synchronized (swim) {
             long now = now();
             swim.retime(current.timing(), now);
             swim.savePower(current.eco(), now);
             swim.tick(now);
+            // The upkeep has no timer of its own, so it shares the wake-up of a heartbeat.
+            if (changed || System.nanoTime() - looked >= LOOK.toNanos()) {
+                upkeep.wake();
+            }
+            return Duration.ofNanos(
+                    TimeUnit.MILLISECONDS.toNanos(swim.due() - origin) - (System.nanoTime() - originNanos));
+        }
+    }
+
+    private Duration upkeep() {
+        long nanos = System.nanoTime();
+        if (changed) {
+            changed = false;
+            listener.run();
         }
         if (nanos - looked >= (unlinked ? RELINK : LOOK).toNanos()) {
             looked = nanos;
@@ -225,14 +246,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             nextSave = nanos + SAVE.toNanos();
             save();
         }
-        if (changed) {
-            changed = false;
-            listener.run();
-        }
-        synchronized (swim) {
-            long wait = TimeUnit.MILLISECONDS.toNanos(swim.due() - origin) - (System.nanoTime() - originNanos);
-            return Duration.ofNanos(unlinked ? Math.min(wait, RELINK.toNanos()) : wait);
-        }
+        return unlinked ? RELINK : ControlLoop.UNTIL_WOKEN;
     }
 
     /// Follows a step of the wall clock, so that heartbeats share their wake-up with the node's other timers.
@@ -243,7 +257,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
         }
     }
 
-    private void save() {
+    private synchronized void save() {
         synchronized (swim) {
             long now = now();
             for (Alive word : swim.members()) {
@@ -260,6 +274,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
     @Override
     public void close() {
         loop.close();
+        upkeep.close();
         streams.close();
         save();
     }

@@ -208,6 +208,11 @@ public final class SwimPresence implements Presence, AutoCloseable {
                 : State.DEAD;
     }
 
+    @Override
+    public Duration delay(PeerId peer) {
+        return Duration.ofMillis(driver.ask((swim, now) -> swim.delay(RingPosition.of(peer))));
+    }
+
     /// What the members that are linked take for the time now, in milliseconds.
     public List<Long> clocks() {
         return streams().clocks().now();

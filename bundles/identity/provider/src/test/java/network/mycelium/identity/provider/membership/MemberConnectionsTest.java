@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import network.mycelium.identity.Presence.State;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.identity.provider.presence.PresenceSettings;
 import network.mycelium.identity.provider.presence.SwimPresence;
@@ -36,7 +37,7 @@ class MemberConnectionsTest {
             }
             return Duration.ofMillis(3);
         });
-        return MemberConnections.isDead(host, connection);
+        return MemberConnections.isDead(host, connection, Duration.ofSeconds(3));
     }
 
     private interface Answer {
@@ -81,5 +82,14 @@ class MemberConnectionsTest {
             connections.start();
             await().until(() -> asked.get() > 1);
         }
+    }
+
+    @Test
+    void a_slow_or_new_peer_has_longer_to_answer() {
+        assertThat(MemberConnections.pingTimeout(State.SUSPECTED, Duration.ofMillis(20)))
+                .hasSeconds(3);
+        assertThat(MemberConnections.pingTimeout(State.SUSPECTED, Duration.ofSeconds(2)))
+                .hasSeconds(12);
+        assertThat(MemberConnections.pingTimeout(State.DEAD, Duration.ZERO)).hasSeconds(20);
     }
 }
