@@ -118,8 +118,7 @@ class ContainerFaultsIT {
 
     @Test
     void a_node_that_stands_still_for_two_seconds_moves_nothing() throws Exception {
-        // Two seconds may be twenty on a busy machine.
-        patience(30);
+
         network.deploy("calm", "--image", "busybox", "--replicas", "2", "--command", "sleep", "--command", "1000000");
         // Nodes that were away a moment ago may be chosen anew.
         await().during(Duration.ofSeconds(5)).atMost(SOON).until(() -> cables().size() == 2);
@@ -131,15 +130,6 @@ class ContainerFaultsIT {
         frozen.resume();
         await().during(Duration.ofSeconds(5)).atMost(SOON).until(() -> cables().equals(before));
         network.undeploy("calm");
-        patience(3);
-    }
-
-    /// Of the nodes with one that is silent.
-    private static void patience(int seconds) throws IOException {
-        for (NodeProcess node : network.nodes) {
-            node.send("node", "config", "network.mycelium.component.director", "patience.seconds=" + seconds)
-                    .ok();
-        }
     }
 
     private static List<String> cables() throws IOException {

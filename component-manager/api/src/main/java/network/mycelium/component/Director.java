@@ -181,7 +181,8 @@ public interface Director {
     }
 
     /// @param version empty if it does not run; of `REJECTED` and `HALTED` the number of the directive
-    /// @param state as in [ComponentStatus.State]; `MISSING`: it should run and does not; `REJECTED`: the
+    /// @param state as in [ComponentStatus.State], with `STARTING` also while it is downloaded or waits for
+    ///     another load; `MISSING`: it should run and does not; `REJECTED`: the
     ///     node tried the version and went back; `HALTED`: the node saw too many fail
     /// @param problem why it does not run as directed, or empty
     /// @param replicas how many replicas of an instance the node has; `state` is that of the worst

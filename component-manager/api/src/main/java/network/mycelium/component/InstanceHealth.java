@@ -30,4 +30,12 @@ public interface InstanceHealth {
 
     /// By the instances' names; who is not among them is on its way.
     Map<String, Health> instances();
+
+    /// Whether an instance that is `STARTING` is being prepared, as while its image is downloaded. That time does not
+    /// count towards the five minutes after which it has failed, so the component has to end work that stalls.
+    ///
+    /// @since 3.12
+    default boolean isPreparing(String instance) {
+        return false;
+    }
 }

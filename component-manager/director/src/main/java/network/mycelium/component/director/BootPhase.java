@@ -3,6 +3,7 @@ package network.mycelium.component.director;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import network.mycelium.component.Director.Stage;
 import network.mycelium.component.director.member.LiveMember;
@@ -13,13 +14,20 @@ import network.mycelium.identity.Member;
 final class BootPhase {
     /// A node that boots does not hear all at once.
     static final Duration SETTLE = Duration.ofSeconds(4);
+    /// A connection takes several round trips, each of which may be late.
+    private static final int DELAYS = 6;
 
     private final Supplier<Duration> alone;
+    private final Supplier<Duration> delay;
     private boolean hasHeard;
+    /// The uptime at which it first heard another member.
+    private Optional<Duration> contact = Optional.empty();
     private volatile Stage stage = Stage.DISCOVERY;
 
     /// @param alone after how long a node that hears nobody takes itself for alone; may change
-    BootPhase(Supplier<Duration> alone) {
+    /// @param delay by how much heartbeats or this node have been late
+    BootPhase(Supplier<Duration> alone, Supplier<Duration> delay) {
+        this.delay = delay;
         this.alone = alone;
     }
 
@@ -37,7 +45,19 @@ final class BootPhase {
     /// @param members how many there are
     void look(Duration up, long heard, long members) {
         hasHeard |= heard > 1 || members <= 1 || up.compareTo(alone.get()) >= 0;
-        stage = !hasHeard ? Stage.DISCOVERY : up.compareTo(SETTLE) < 0 ? Stage.REGISTRATION : Stage.SETTLED;
+        if (heard > 1 && contact.isEmpty()) {
+            contact = Optional.of(up);
+        }
+        // A slow node makes its first contact late, and the others are no less alive for that.
+        boolean expectsMore = !isSettled()
+                && heard < members
+                && contact.filter(first -> up.minus(first)
+                                        .compareTo(SETTLE.plus(delay.get().multipliedBy(DELAYS)))
+                                < 0)
+                        .isPresent();
+        stage = !hasHeard
+                ? Stage.DISCOVERY
+                : up.compareTo(SETTLE) < 0 || expectsMore ? Stage.REGISTRATION : Stage.SETTLED;
     }
 
     /// Whether it has heard somebody, or there is nobody to hear.

@@ -19,7 +19,7 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 
     @AttributeDefinition(
             description = "Seconds until the components of an unreachable member are rescheduled, and until they"
-                    + " return to it; -1 uses patience.seconds",
+                    + " return to it; a member whose heartbeats have been late gets more; -1 uses patience.seconds",
             min = "-1",
             max = "3600")
     int failover_seconds() default -1;

@@ -79,7 +79,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     private final DirectedInstances directedComponents;
     private final Maintenance maintenance;
     private final FencedComponents fenced;
-    private final Reconciler reconciler;
+    private final ComponentLoader loader;
     private final OutcomeApplier applier;
     private final Resources resources = Machine.resources();
     private final ReportPublisher reports;
@@ -141,16 +141,18 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         this.genesis = state.resolve("network/genesis");
         this.maintenance = new Maintenance(state.resolve("maintenance"), InstantSource.system());
         this.fenced = new FencedComponents(fencing, this.directedComponents, loop::wake, System::nanoTime);
-        this.reconciler = new Reconciler(manager, indexes::sources, this::failed, System::nanoTime);
-        this.applier = new OutcomeApplier(reconciler, this.directedComponents);
+        this.loader =
+                new ComponentLoader(manager, directedComponents, indexes::sources, heap, loop::wake, System::nanoTime);
+        this.applier = new OutcomeApplier(loader, this.directedComponents);
         this.observed = new ObservedState(host.id(), identity, presence, roles, maintenance::until);
         this.publisher = new DirectivePublisher(
                 statements, desired, observed, indexes, directedComponents, ledger::view, loop::isClosed);
         this.config = config;
-        LongSupplier patience = () -> DirectorTimeouts.failoverMillis(this.config);
-        this.detector = new FailureDetector(patience);
-        this.instances = new InstanceDirection(state, this.directedComponents, () -> healths, ledger, patience);
-        this.phase = new BootPhase(() -> DirectorTimeouts.alone(this.config));
+        LongSupplier failover = () -> DirectorTimeouts.failoverMillis(this.config);
+        this.detector = new FailureDetector(failover, observed::delayMillis);
+        this.instances = new InstanceDirection(
+                state, this.directedComponents, () -> healths, ledger, failover, observed::delayMillis);
+        this.phase = new BootPhase(() -> DirectorTimeouts.alone(this.config), observed::delay);
         var trials = new RolloutStateFile(state.resolve("rollouts"));
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
@@ -165,6 +167,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     void start() {
         loop.own(statements.listen(_ -> loop.wake()), presence.listen(loop::wakeSoon), ledger.listen(loop::wakeSoon));
+        loader.start();
         loop.start();
     }
 
@@ -176,6 +179,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     }
 
     private DirectorLoop.Result look(boolean rested) {
+        loader.takeFailures(this::failed);
         Map<String, Member> members = observed.members();
         List<LiveMember> heard = observed.heard();
         phase.look(Duration.ofNanos(System.nanoTime() - startedNanos), heard, members.values());
@@ -203,18 +207,15 @@ public final class NetworkDirector implements Director, ReconcileProgress {
                 all, observed.view(instances.living(now, heard, peers), members, phase.isSettled()), fenced.held());
         var decided = scheduler.decide(components, own, view, phase.hasHeard(), fenced.held());
         outcome = SpareNodes.add(decided.with(part, components.given(), instances.busy(components.given())), all, view);
-        fenced.follow(outcome.fenced(), DesiredState.unreadable(all));
+        fenced.follow(applier.fenced(outcome), DesiredState.unreadable(all));
         news.log(ignored());
         news.look(signed.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         heap.alert(rollouts.isUnderWay());
         Optional<Instant> maintained = maintenance.until();
-        applier.apply(outcome, part.terms(), maintained.isPresent());
-        if (phase.isSettled() && maintained.isEmpty()) {
-            directedComponents.upgradeBundled(component -> Assignment.versions(outcome.wanted(), component));
-        }
+        applier.apply(outcome, part.terms(), maintained.isPresent(), phase.isSettled());
         Map<String, String> unfenced = fenced.problems();
         unfenced.keySet().removeIf(component -> !holders(component).isEmpty());
-        var running = OwnReport.of(reconciler.running(), directedComponents.problems(), unfenced);
+        var running = OwnReport.of(loader.running(), directedComponents.problems(), unfenced);
         BooleanSupplier report =
                 () -> reports.publish(running, own, outcome.elsewhere(), maintained, status, signed.given(), config);
         boolean settled = !report.getAsBoolean()
@@ -384,7 +385,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         fenced.close();
         rollouts.close();
         instances.close();
-        reconciler.releaseAll();
+        loader.close();
         if (Files.notExists(genesis)) {
             // This node leaves its network: nothing is directed any more.
             ledger.forget();

@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,7 +31,8 @@ import network.mycelium.support.rate.Backoff;
 
 /// Brings this node to what is wanted: a lease for each component that should run here, none for the others.
 /// What fails is tried again, later each time, and at once when other indexes are there, for a directive may
-/// come sooner than the index that it needs; it keeps nothing from the others. One thread at a time.
+/// come sooner than the index that it needs; it keeps nothing from the others. One thread at a time,
+/// except for [#running] and [#load].
 final class Reconciler {
     private static final Logger LOG = System.getLogger(Reconciler.class.getName());
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -38,6 +41,11 @@ final class Reconciler {
     interface Failed {
         void failed(Assignment wanted, String why);
     }
+
+    /// A load or an update that has not ended.
+    ///
+    /// @param isRetry whether the same has failed before
+    record Load(String component, long begunNanos, boolean isRetry) {}
 
     private record Held(Assignment wanted, Lease lease) {}
 
@@ -57,20 +65,29 @@ final class Reconciler {
     private final ComponentManager manager;
     /// By component. They end with this node, and are taken again from the directives when it boots.
     private final Map<String, Held> leases = new TreeMap<>();
-    private final Map<String, Failure> failures = new HashMap<>();
+    private final Map<String, Failure> failures = new ConcurrentSkipListMap<>();
     /// What was reached, by component.
     private final Map<String, Assignment> reached = new HashMap<>();
 
     private final Supplier<List<Source>> indexes;
     private final Failed listener;
+    private final Runnable ended;
     private final LongSupplier nanos;
+    private volatile Optional<Load> load = Optional.empty();
 
     /// The components as they were last listed, until this class changes any. Listing them asks every bundle.
     private List<ComponentStatus> listed;
 
     /// @param indexes those that this node resolves against
     /// @param listener told whenever this node fails at what is wanted
-    Reconciler(ComponentManager manager, Supplier<List<Source>> indexes, Failed listener, LongSupplier nanos) {
+    /// @param ended called when a load or an update has ended, well or not
+    Reconciler(
+            ComponentManager manager,
+            Supplier<List<Source>> indexes,
+            Failed listener,
+            Runnable ended,
+            LongSupplier nanos) {
+        this.ended = ended;
         this.manager = manager;
         this.indexes = indexes;
         this.listener = listener;
@@ -78,7 +95,8 @@ final class Reconciler {
     }
 
     /// @param elsewhere components that are spoken of and not to run here
-    void reconcile(List<Assignment> wanted, Set<String> elsewhere) {
+    /// @param isCurrent whether this is still wanted; nothing more is begun once it is not
+    void reconcile(List<Assignment> wanted, Set<String> elsewhere, BooleanSupplier isCurrent) {
         keep(wanted, elsewhere);
         Predicate<String> isUnwanted =
                 name -> wanted.stream().noneMatch(w -> w.component().equals(name) && w.mode() != Mode.KEEP);
@@ -86,14 +104,32 @@ final class Reconciler {
         reached.keySet().removeIf(isUnwanted);
         for (Assignment one : wanted) {
             try {
-                if (one.mode() != Mode.KEEP) {
+                if (one.mode() != Mode.KEEP && isCurrent.getAsBoolean()) {
                     run(one);
                 }
             } catch (RuntimeException e) {
                 LOG.log(Level.WARNING, "applying the directive for " + one.spec() + " failed unexpectedly", e);
                 fail(one, e.toString());
+            } finally {
+                endLoad();
             }
         }
+    }
+
+    private void beginLoad(Assignment wanted) {
+        Failure failure = failures.get(wanted.component());
+        load = Optional.of(new Load(wanted.component(), nanos.getAsLong(), failure != null && failure.isOf(wanted)));
+    }
+
+    private void endLoad() {
+        if (load.isPresent()) {
+            load = Optional.empty();
+            ended.run();
+        }
+    }
+
+    Optional<Load> load() {
+        return load;
     }
 
     /// Gives up what should not run here any more, and begins nothing.
@@ -203,6 +239,7 @@ final class Reconciler {
                 && !isAllowed(wanted, loaded.getFirst())
                 && (ours || loaded.getFirst().holders().isEmpty());
         if (isOther || (loaded.isEmpty() && wanted.mode() == Mode.RUN && isUsedInOtherVersion(wanted))) {
+            beginLoad(wanted);
             change().run(
                             manager.plan(new Change(Change.Kind.UPDATE, wanted.spec(), wanted.holder(), false)),
                             ComponentManager.Progress.NONE);
@@ -225,6 +262,7 @@ final class Reconciler {
         if (wanted.mode() == Mode.ON_DEMAND || (held != null && held.wanted.equals(wanted))) {
             return;
         }
+        beginLoad(wanted);
         Lease lease = change().acquire(wanted.spec(), wanted.holder());
         leases.put(wanted.component(), new Held(wanted, lease));
         if (held == null) {
@@ -285,12 +323,10 @@ final class Reconciler {
 
     /// What runs, and what should and does not.
     List<Running> running() {
-        listed = null;
         List<Running> all = new ArrayList<>();
-        for (ComponentStatus c : components()) {
+        for (ComponentStatus c : manager.components()) {
             if (c.state() == ComponentStatus.State.STARTING) {
-                // Earlier versions accept STARTING only for instances.
-                all.add(new Running(c.name(), "", NodeState.MISSING, c.problem()));
+                all.add(new Running(c.name(), "", NodeState.STARTING, c.problem()));
                 continue;
             }
             // Reports have no state STOPPED; the problem says who stopped it.
@@ -299,9 +335,8 @@ final class Reconciler {
                     : c.state().name();
             all.add(new Running(c.name(), c.version(), state, c.problem()));
         }
-        new TreeMap<>(failures)
-                .forEach((component, failure) ->
-                        all.add(new Running(component, "", NodeState.MISSING, shortened(failure.problem))));
+        failures.forEach((component, failure) ->
+                all.add(new Running(component, "", NodeState.MISSING, shortened(failure.problem))));
         return all;
     }
 

@@ -7,7 +7,7 @@ import network.mycelium.component.Director.Stage;
 import org.junit.jupiter.api.Test;
 
 class BootPhaseTest {
-    private final BootPhase phase = new BootPhase(() -> Duration.ofSeconds(30));
+    private final BootPhase phase = new BootPhase(() -> Duration.ofSeconds(30), () -> Duration.ofSeconds(1));
 
     private boolean hasHeard(int seconds, int heard, int members) {
         phase.look(Duration.ofSeconds(seconds), heard, members);
@@ -33,6 +33,24 @@ class BootPhaseTest {
         assertThat(phase.stage()).isEqualTo(Stage.REGISTRATION);
         assertThat(phase.isSettled()).isFalse();
         assertThat(hasHeard((int) BootPhase.SETTLE.toSeconds(), 1, 1)).isTrue();
+        assertThat(phase.isSettled()).isTrue();
+    }
+
+    @Test
+    void a_slow_node_takes_nothing_over_from_the_member_that_it_reaches_second() {
+        hasHeard(20, 2, 3);
+        hasHeard(29, 2, 3);
+        assertThat(phase.stage()).isEqualTo(Stage.REGISTRATION);
+
+        hasHeard(30, 2, 3);
+        assertThat(phase.isSettled()).isTrue();
+    }
+
+    @Test
+    void a_node_that_hears_all_members_waits_for_no_more() {
+        hasHeard(20, 3, 3);
+        assertThat(phase.isSettled()).isTrue();
+        hasHeard(21, 2, 3);
         assertThat(phase.isSettled()).isTrue();
     }
 }

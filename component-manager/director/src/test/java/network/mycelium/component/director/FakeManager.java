@@ -28,6 +28,9 @@ final class FakeManager implements ComponentManager {
     /// Holders by `NAME VERSION`.
     final Map<String, List<String>> loaded = new ConcurrentSkipListMap<>();
     final List<String> asked = new CopyOnWriteArrayList<>();
+    /// A load of such a component lasts until its future is completed.
+    final Map<String, CompletableFuture<Void>> slow = new ConcurrentSkipListMap<>();
+
     String explodesOn = "";
 
     void offer(String component, String... versions) {
@@ -49,6 +52,7 @@ final class FakeManager implements ComponentManager {
     }
 
     private void start(String component, Version version) throws ComponentException {
+        slow.getOrDefault(component, CompletableFuture.completedFuture(null)).join();
         if (broken.contains(key(component, version))) {
             throw new ComponentException(Kind.NOT_READY, "it does not start");
         }

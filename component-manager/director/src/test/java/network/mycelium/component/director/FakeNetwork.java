@@ -170,25 +170,27 @@ final class FakeNetwork {
         return only(
                 Presence.class,
                 Map.of(
+                        "delay",
+                        a -> Duration.ZERO,
                         "present",
-                                a -> {
-                                    List<Presence.Present> all = new ArrayList<>();
-                                    reports.forEach((peer, report) ->
-                                            all.add(new Presence.Present(peer, List.of(), Duration.ZERO, report)));
-                                    all.add(new Presence.Present(self, List.of(), Duration.ZERO, ownReport));
-                                    return all;
-                                },
+                        a -> {
+                            List<Presence.Present> all = new ArrayList<>();
+                            reports.forEach((peer, report) ->
+                                    all.add(new Presence.Present(peer, List.of(), Duration.ZERO, report)));
+                            all.add(new Presence.Present(self, List.of(), Duration.ZERO, ownReport));
+                            return all;
+                        },
                         "report",
-                                a -> {
-                                    ownReport = ((byte[]) a[0]).clone();
-                                    presenceListeners.forEach(Runnable::run);
-                                    return null;
-                                },
+                        a -> {
+                            ownReport = ((byte[]) a[0]).clone();
+                            presenceListeners.forEach(Runnable::run);
+                            return null;
+                        },
                         "listen",
-                                a -> {
-                                    presenceListeners.add((Runnable) a[0]);
-                                    return (AutoCloseable) () -> presenceListeners.remove((Runnable) a[0]);
-                                }));
+                        a -> {
+                            presenceListeners.add((Runnable) a[0]);
+                            return (AutoCloseable) () -> presenceListeners.remove((Runnable) a[0]);
+                        }));
     }
 
     private RepositoryIndex indexes() {

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
@@ -199,5 +200,39 @@ class NetworkInstancesTest {
         start();
         tells("north", "a", NodeState.STARTING);
         holds(terms("north", "a"));
+    }
+
+    @Test
+    void instances_are_stopped_and_reported_while_another_component_loads() throws Exception {
+        director.direct(plain("north", "a"), false);
+        tells("north", "a", NodeState.STARTING);
+        soon(() -> assertThat(network.manager.components()).hasSize(1));
+        var download = new CompletableFuture<Void>();
+        network.manager.offer("tuner", "1.0.0");
+        network.manager.slow.put("tuner", download);
+        try {
+            director.direct(
+                    new Directive(
+                            "tuner",
+                            "",
+                            Directive.Selector.EVERY,
+                            1,
+                            0,
+                            Optional.empty(),
+                            Instant.now().plusSeconds(3600),
+                            0,
+                            Instant.EPOCH,
+                            List.of()),
+                    true);
+            soon(() -> assertThat(network.told().running())
+                    .contains(new Running("tuner", "", NodeState.STARTING, "it is being downloaded or started")));
+
+            healths.put("north", new InstanceHealth.Health(InstanceHealth.State.HEALTHY, "", "a"));
+            tells("north", "a", NodeState.ACTIVE);
+            director.withdraw("weather/north");
+            holds();
+        } finally {
+            download.complete(null);
+        }
     }
 }

@@ -22,7 +22,11 @@ class ReconcilerTest {
     private final List<String> failed = new ArrayList<>();
     private long now = 1;
     private final Reconciler reconciler = new Reconciler(
-            manager, () -> List.copyOf(indexes), (wanted, why) -> failed.add(wanted.spec() + ": " + why), () -> now);
+            manager,
+            () -> List.copyOf(indexes),
+            (wanted, why) -> failed.add(wanted.spec() + ": " + why),
+            () -> {},
+            () -> now);
 
     private static Assignment wanted(String component, String versions, Mode mode, long number) {
         return Assignment.by(Members.directive(component, versions, Directive.ALL, number, null), mode);
@@ -33,7 +37,7 @@ class ReconcilerTest {
     }
 
     private void reconcile(Assignment... wanted) {
-        reconciler.reconcile(List.of(wanted), Set.of());
+        reconciler.reconcile(List.of(wanted), Set.of(), () -> true);
     }
 
     private Set<String> loaded() {
@@ -131,7 +135,7 @@ class ReconcilerTest {
         manager.offer("tuner", "1.0.0");
         manager.replace("weather", new Version("1.0.0"));
         manager.acquire("tuner", "operator");
-        reconciler.reconcile(List.of(), Set.of("weather", "tuner"));
+        reconciler.reconcile(List.of(), Set.of("weather", "tuner"), () -> true);
         assertThat(loaded()).containsExactly("tuner 1.0.0");
     }
 

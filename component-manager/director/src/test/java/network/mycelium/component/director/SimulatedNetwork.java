@@ -62,7 +62,7 @@ final class SimulatedNetwork {
         void boot() {
             rollouts = new Rollouts(disk, all -> disk = List.copyOf(all), now, Optional::empty);
             scheduler = new Scheduler(rollouts);
-            detector = new FailureDetector(() -> PATIENCE);
+            detector = new FailureDetector(() -> PATIENCE, _ -> 0);
             inbox.clear();
             booted = now;
             newSince = now;

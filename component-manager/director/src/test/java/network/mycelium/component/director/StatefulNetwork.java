@@ -94,7 +94,7 @@ final class StatefulNetwork {
             ownership = new Ownership(ledger, () -> List.of(workload), present -> awaited);
             local = new LocalInstances(Rollouts.ofInstances(List.of(), all -> {}), () -> Instant.EPOCH, ledger::view);
             scheduler = new Scheduler(new Rollouts(List.of(), all -> {}, 0, Optional::empty));
-            detector = new FailureDetector(() -> SILENCE);
+            detector = new FailureDetector(() -> SILENCE, _ -> 0);
             drain = new Drain(ownership);
             inbox.clear();
             booted = now;

@@ -23,7 +23,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component
 public final class NetworkCheck implements HealthCheck {
     private static final Set<String> UNDONE = Set.of("MISSING", "REJECTED", "HALTED");
-    /// A pass may wait for a component to start, or for its download.
+    /// No pass waits for a download or a start, so this means that passes fail or hang.
     private static final Duration STALLED = Duration.ofMinutes(2);
 
     // Only while the node is in a network.
@@ -85,7 +85,18 @@ public final class NetworkCheck implements HealthCheck {
                 .forEach(one -> problems.add(new Problem(
                         "%s %s is not followed: %s".formatted(one.kind(), one.key(), one.why()),
                         "correct it, or remove it with `network undirect`; `network directives` shows its signers")));
-        return new Finding("%d of %d members alive".formatted(heard, nodes.size()), problems);
+        return new Finding("%d of %d members alive%s".formatted(heard, nodes.size(), starting(nodes, peer)), problems);
+    }
+
+    private static String starting(List<NodeReport> nodes, String self) {
+        List<String> names = nodes.stream()
+                .filter(node -> node.peer().equals(self))
+                .flatMap(node -> node.components().stream())
+                .filter(one -> one.state().equals(NodeState.STARTING)
+                        && !one.component().contains("/"))
+                .map(Director.Running::component)
+                .toList();
+        return names.isEmpty() ? "" : "; still starting here: " + String.join(", ", names);
     }
 
     static Optional<Problem> stalled(Duration sinceLastPass) {
@@ -93,7 +104,7 @@ public final class NetworkCheck implements HealthCheck {
                 ? Optional.empty()
                 : Optional.of(new Problem(
                         "this node has not applied the directives for %d s".formatted(sinceLastPass.toSeconds()),
-                        "see `node log` for a slow download, or for the error that stops the director"));
+                        "see `node log` for the error that stops the director"));
     }
 
     /// Fewer stateless replicas than asked for are no fault as long as some run.

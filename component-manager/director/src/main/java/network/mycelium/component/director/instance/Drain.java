@@ -17,11 +17,13 @@ import network.mycelium.component.state.DrainParticipant.Remaining;
 import network.mycelium.component.state.StateBinding.Start;
 
 /// Tracks what has yet to leave a node in maintenance. Work has left when it has ended here and is healthy where it is
-/// placed. Not thread-safe.
+/// placed. What was not ready here need not become ready there. Not thread-safe.
 public final class Drain {
     private final Ownership ownership;
     /// Keys of what was on this node during this maintenance, and is not healthy elsewhere yet.
     private final Set<String> leaving = new HashSet<>();
+    /// Keys of what has served on this node during this maintenance.
+    private final Set<String> served = new HashSet<>();
 
     public Drain(Ownership ownership) {
         this.ownership = ownership;
@@ -39,11 +41,15 @@ public final class Drain {
         LiveMember self = network.living().get(network.self());
         if (self == null || !self.maintained() || !network.settled()) {
             leaving.clear();
+            served.clear();
             return Optional.empty();
         }
         List<Remaining> all = new ArrayList<>();
         for (Directive directive : directives) {
             String key = directive.key();
+            if (self.mayServe(key)) {
+                served.add(key);
+            }
             // It may be waiting to start here, as for its fencing lease.
             boolean hasData = state.pin(directive)
                     .flatMap(pin -> pin.ownedBy(network.self()))
@@ -86,6 +92,7 @@ public final class Drain {
             return Optional.of(new Remaining(key, true, String.join("; ", reasons)));
         }
         return awaited(key, placed, network)
+                .filter(_ -> served.contains(key))
                 .or(() -> isHere ? Optional.of(new Remaining(key, false, "is stopping here")) : Optional.empty());
     }
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.component.Directive;
@@ -35,7 +36,7 @@ import network.mycelium.component.state.DrainParticipant.Remaining;
 /// about places may come from any.
 public final class InstanceDirection {
     /// An instance is missed sooner than a component that runs on many nodes; shorter silences move nothing.
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration FAILOVER = Duration.ofSeconds(3);
 
     private final DirectedInstances components;
     private final Supplier<? extends Collection<InstanceHealth>> healths;
@@ -52,13 +53,15 @@ public final class InstanceDirection {
     private volatile List<LiveMember> living = List.of();
 
     /// @param state the directory of this node's state
-    /// @param patience milliseconds of silence after which components run elsewhere; instances do by then
+    /// @param failover milliseconds of silence after which components run elsewhere; instances do by then
+    /// @param delay see [FailureDetector]
     public InstanceDirection(
             Path state,
             DirectedInstances components,
             Supplier<? extends Collection<InstanceHealth>> healths,
             NodeLedger ledger,
-            LongSupplier patience) {
+            LongSupplier failover,
+            ToLongFunction<LiveMember> delay) {
         this.ledger = ledger;
         this.drain = new Drain(ledger.ownership());
         this.components = components;
@@ -67,7 +70,7 @@ public final class InstanceDirection {
         this.rollouts = Rollouts.ofInstances(trials.read(), trials);
         this.local = new LocalInstances(rollouts, InstantSource.system(), ledger::view);
         this.reports = new InstanceReports(System::nanoTime);
-        this.detector = new FailureDetector(() -> Math.min(PATIENCE.toMillis(), patience.getAsLong()));
+        this.detector = new FailureDetector(() -> Math.min(FAILOVER.toMillis(), failover.getAsLong()), delay);
     }
 
     /// @param heard those who are heard now

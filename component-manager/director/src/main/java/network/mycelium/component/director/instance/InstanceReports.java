@@ -24,12 +24,13 @@ import network.mycelium.support.rate.Backoff;
 final class InstanceReports {
     /// By then an instance does what it is for, or has failed.
     private static final Duration START = Duration.ofMinutes(5);
-    /// A component that could not be loaded by then will hardly be.
+    /// A component that has failed to load for so long will hardly be loaded. A running load does not count.
     private static final Duration LOAD = Duration.ofSeconds(20);
     /// For how long a node says that it cannot run an instance, doubled each time: meanwhile others are tried first.
     private static final Backoff BACKOFF = new Backoff(Duration.ofMinutes(1), Duration.ofHours(1));
 
-    private record Start(String revision, long atNanos) {}
+    /// @param ageNanos the time that has counted until then
+    private record Start(String revision, long atNanos, long ageNanos) {}
 
     private record Refusal(String revision, String why, long untilNanos, Duration pause) {}
 
@@ -113,25 +114,39 @@ final class InstanceReports {
         String progress = ReplicaCounts.of(terms.settings()) > 1
                 ? health.map(Health::problem).orElse("")
                 : "";
-        long age = age(terms.component(), revision + progress);
+        // The component manager loads one component after the other, and ends a load that makes no progress.
+        if (!isLoaded && components.stream().anyMatch(one -> one.state().equals(NodeState.STARTING))) {
+            starts.remove(terms.component());
+        }
+        boolean isPreparing = healths.stream()
+                .anyMatch(one -> one.component().equals(key.component()) && one.isPreparing(key.instance()));
+        long age = age(terms.component(), revision + progress, isPreparing);
         String state = !isLoaded && age > LOAD.toNanos()
                 ? NodeState.UNFIT
                 : age > START.toNanos() ? NodeState.FAILED : NodeState.STARTING;
         String problem = health.map(Health::problem)
-                .or(() -> component.map(Running::problem))
+                .or(() -> component.map(InstanceReports::problem))
                 .orElse("");
         return new Running(terms.component(), revision, state, shown(problem));
     }
 
+    private static String problem(Running component) {
+        return component.state().equals(NodeState.STARTING)
+                ? "waits for the component %s: %s".formatted(component.component(), component.problem())
+                : component.problem();
+    }
+
     /// For how long it has been on its way, in nanoseconds.
-    private long age(String key, String revision) {
+    ///
+    /// @param isPreparing whether the time since the last call does not count
+    private long age(String key, String revision, boolean isPreparing) {
         long now = nanos.getAsLong();
         Start start = starts.get(key);
-        if (start == null || !start.revision.equals(revision)) {
-            start = new Start(revision, now);
-            starts.put(key, start);
-        }
-        return now - start.atNanos;
+        long age = start == null || !start.revision.equals(revision)
+                ? 0
+                : start.ageNanos + (isPreparing ? 0 : now - start.atNanos);
+        starts.put(key, new Start(revision, now, age));
+        return age;
     }
 
     private static String shown(String problem) {

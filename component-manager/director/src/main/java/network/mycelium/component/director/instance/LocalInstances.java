@@ -233,11 +233,17 @@ public final class LocalInstances {
         } else if (had != null) {
             boolean isInTheWay = !placement.hasRoomBeside(view.self(), directive);
             boolean isSpare = placement.isWellPlaced(key);
+            // Its replacement may never be ready either, and nothing is lost by stopping it.
+            boolean isIdleInDrain = isMaintained
+                    && pin.isEmpty()
+                    && !placed.isEmpty()
+                    && !placement.lacksRoom(key)
+                    && !view.living().get(view.self()).mayServe(key);
             if (!isSpare) {
                 due.remove(key);
             }
             // Two of which one is too many might each take itself for that one, if they did not wait.
-            if (!isInTheWay && !(isSpare && isSteady(key, true, view.nowMillis()))) {
+            if (!isInTheWay && !isIdleInDrain && !(isSpare && isSteady(key, true, view.nowMillis()))) {
                 int kept = placement.spareReplicas(view.self(), directive, ReplicaCounts.of(had.settings()));
                 add(directive, ReplicaCounts.with(had.settings(), kept), part);
             }

@@ -7,12 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 /// Who counts as living when components are placed. A member that falls silent does for a while, so that
 /// seconds of silence load nothing elsewhere; one that was given up and comes back counts when it has been
-/// there for as long, so that it takes its place once. One thread at a time.
+/// there for as long, so that it takes its place once. The configured timeout is a minimum: a member whose
+/// heartbeats have been late is waited for longer. One thread at a time.
 public final class FailureDetector {
-    private final LongSupplier patience;
+    /// Twice what a suspicion allows for, because moving a replica costs more than rerouting traffic.
+    private static final int DELAYS = 6;
+
+    private final LongSupplier timeout;
+    private final ToLongFunction<LiveMember> delay;
     private final Map<String, LiveMember> living = new HashMap<>();
     /// Members that were given up, with when they were heard again; [#AWAY] while they are not.
     private final Map<String, Long> givenUp = new HashMap<>();
@@ -21,28 +27,31 @@ public final class FailureDetector {
     /// Milliseconds; longer than the default interval of eco heartbeats.
     private static final long OVERDUE = 3500;
 
-    /// @param patience milliseconds; may change
-    public FailureDetector(LongSupplier patience) {
-        this.patience = patience;
+    /// @param timeout milliseconds; may change
+    /// @param delay the milliseconds by which a member's heartbeats have been late at worst
+    public FailureDetector(LongSupplier timeout, ToLongFunction<LiveMember> delay) {
+        this.timeout = timeout;
+        this.delay = delay;
     }
 
     /// @param heard those who are heard now
     /// @param members peer ids of all who belong to the network: nobody else is remembered
     /// @return those who count as living; of one that is silent what it said last
     public List<LiveMember> look(long nowMillis, List<LiveMember> heard, Set<String> members) {
-        long patienceMillis = patience.getAsLong();
+        long timeoutMillis = timeout.getAsLong();
         living.keySet().retainAll(members);
         givenUp.keySet().retainAll(members);
         Set<String> present = new HashSet<>();
         for (LiveMember one : heard) {
             present.add(one.peer());
-            if (isBack(one.peer(), nowMillis, patienceMillis)) {
+            if (isBack(one.peer(), nowMillis, timeoutMillis)) {
                 living.put(one.peer(), one);
             }
         }
         givenUp.replaceAll((peer, since) -> present.contains(peer) ? since : AWAY);
         living.values().removeIf(one -> {
-            boolean over = !present.contains(one.peer()) && nowMillis - one.atMillis() > patienceMillis;
+            boolean over = !present.contains(one.peer())
+                    && nowMillis - one.atMillis() > Math.max(timeoutMillis, DELAYS * delay.applyAsLong(one));
             if (over) {
                 givenUp.put(one.peer(), AWAY);
             }
@@ -66,16 +75,16 @@ public final class FailureDetector {
                                 && nowMillis - one.atMillis() < OVERDUE);
     }
 
-    private boolean isBack(String peer, long nowMillis, long patienceMillis) {
+    private boolean isBack(String peer, long nowMillis, long timeoutMillis) {
         Long since = givenUp.get(peer);
         if (since == null) {
             return true;
         }
         if (since == AWAY) {
             givenUp.put(peer, nowMillis);
-            return patienceMillis == 0 && givenUp.remove(peer) != null;
+            return timeoutMillis == 0 && givenUp.remove(peer) != null;
         }
-        if (nowMillis - since >= patienceMillis) {
+        if (nowMillis - since >= timeoutMillis) {
             givenUp.remove(peer);
             return true;
         }

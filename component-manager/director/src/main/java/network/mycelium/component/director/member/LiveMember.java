@@ -72,6 +72,11 @@ public record LiveMember(
         return running(component).anyMatch(r -> r.state().equals(NodeState.ACTIVE));
     }
 
+    /// Whether it may be serving: it runs it, or has several replicas, of which the report shows only the worst.
+    public boolean mayServe(String key) {
+        return running(key).anyMatch(r -> r.state().equals(NodeState.ACTIVE) || r.replicas() > 1);
+    }
+
     /// Whether it is through with starting one of these versions of a component: it runs, failed, or cannot run there.
     public boolean hasTried(String component, Versions versions) {
         return running(component)

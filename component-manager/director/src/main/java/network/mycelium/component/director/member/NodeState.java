@@ -1,26 +1,18 @@
 package network.mycelium.component.director.member;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Director.Running;
-import network.mycelium.component.director.statement.InstanceCodec;
-import network.mycelium.component.director.statement.RoleCodec;
 import network.mycelium.component.director.statement.Texts;
-import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.node.status.NodeStatus;
-import network.mycelium.node.status.StatusLine;
-import org.osgi.framework.Version;
 
 /// What a node tells all others of itself, with its presence. What a report says that makes no sense is left
 /// out when it is read, so that no member can say anything that others cannot work with.
@@ -48,7 +40,7 @@ public record NodeState(
         long ledger,
         Optional<Set<String>> listed) {
     public static final String ACTIVE = "ACTIVE";
-    /// An instance is on its way.
+    /// An instance is starting, or a component is being downloaded or started.
     public static final String STARTING = "STARTING";
     /// It should do something and does not.
     public static final String FAILED = "FAILED";
@@ -62,7 +54,7 @@ public record NodeState(
 
     static final int MAX_RUNNING = 1024;
     static final int MAX_ROLES = 64;
-    private static final int MAX_LISTED = 64;
+    static final int MAX_LISTED = 64;
     /// Of all that other bundles tell, so that it leaves room for what runs.
     private static final int MAX_STATUS_BYTES = 4096;
     public static final int MAX_TEXT = 300;
@@ -73,10 +65,8 @@ public record NodeState(
     /// What a reason gets at least, so that a hundred failing instances still fit a report.
     private static final int MIN_REASON = 60;
 
-    private static final Set<String> LOADED = Set.of(ACTIVE, FAILED, "QUARANTINED");
     private static final Set<String> PLACED = Set.of(ACTIVE, STARTING, FAILED, UNFIT);
-    private static final Set<String> ROLLOUT = Set.of(REJECTED, HALTED);
-    private static final long MAX_NUMBER = 1L << 40;
+    static final Set<String> ROLLOUT = Set.of(REJECTED, HALTED);
 
     public static final NodeState UNKNOWN = unknown("");
 
@@ -223,170 +213,26 @@ public record NodeState(
     }
 
     private static ProtoWriter entry(Running one, int reasonLength) {
+        // Earlier versions accept STARTING only for instances.
+        boolean loading = !isInstance(one) && one.state().equals(STARTING);
         var entry = new ProtoWriter()
                 .text(1, one.component())
                 .text(2, one.version())
-                .text(3, one.state())
+                .text(3, loading ? MISSING : one.state())
                 .text(4, Texts.reason(one.problem(), reasonLength));
+        if (loading) {
+            entry.varint(6, 1);
+        }
         return one.replicas() > 1 ? entry.varint(5, one.replicas()) : entry;
     }
 
     /// What a member said of itself; whatever of that is not understood is left out, and named in `problem`.
     public static NodeState parse(byte[] report) {
-        var parsed = new Parser();
+        var parsed = new ReportParser();
         try {
             return parsed.parse(new ProtoReader(report));
         } catch (IllegalArgumentException e) {
             return unknown("invalid report: " + e.getMessage());
-        }
-    }
-
-    private static final class Parser {
-        private final List<Running> running = new ArrayList<>();
-        private final Set<String> roles = new TreeSet<>();
-        private final Map<String, String> untaken = new TreeMap<>();
-        private final Map<String, String> status = new TreeMap<>();
-        private Optional<Instant> maintenance = Optional.empty();
-        private long memory;
-        private long processors;
-        private long leftOut;
-        private String problem = "";
-        private Offer offer = Offer.NONE;
-        private long ledger;
-        private Optional<Set<String>> listed = Optional.empty();
-
-        public NodeState parse(ProtoReader in) {
-            for (int field; (field = in.next()) != 0; ) {
-                try {
-                    read(field, in);
-                } catch (IllegalArgumentException e) {
-                    leaveOut(e.getMessage());
-                }
-            }
-            return new NodeState(
-                    List.copyOf(running),
-                    maintenance,
-                    roles,
-                    untaken,
-                    new Resources(within(memory, MAX_NUMBER), (int) within(processors, 1 << 20)),
-                    Map.copyOf(status),
-                    (int) within(leftOut, 1 << 20),
-                    problem,
-                    offer,
-                    ledger,
-                    listed);
-        }
-
-        private void read(int field, ProtoReader in) {
-            switch (field) {
-                case 1 -> running(in.message(), false);
-                case 2 -> maintenance = Optional.of(Instant.ofEpochMilli(in.varint()));
-                case 3 -> role(in.utf8(), roles);
-                case 4 -> memory = in.varint();
-                case 5 -> processors = in.varint();
-                case 6 -> leftOut = in.varint();
-                case 7 -> untaken(in.message());
-                case 8 -> status(in.message());
-                case 9 -> running(in.message(), true);
-                case 10 -> offer = Offer.parse(in.message());
-                case 11 -> ledger = in.varint();
-                case 12 -> listed = Optional.of(listing(in.message()));
-                default -> {}
-            }
-        }
-
-        private static Set<String> listing(ProtoReader in) {
-            Set<String> components = new TreeSet<>();
-            for (int field; (field = in.next()) != 0; ) {
-                if (field == 1 && components.size() < MAX_LISTED) {
-                    components.add(in.utf8());
-                }
-            }
-            return components;
-        }
-
-        private static long within(long number, long most) {
-            return Math.clamp(number, 0, most);
-        }
-
-        private void leaveOut(String why) {
-            if (problem.isEmpty()) {
-                problem = why;
-            }
-        }
-
-        private void role(String name, Set<String> to) {
-            if (!RoleCodec.isName(name) || to.size() >= MAX_ROLES) {
-                leaveOut("invalid role \"%s\", or too many roles".formatted(Texts.shown(name, 60)));
-            } else {
-                to.add(name);
-            }
-        }
-
-        private void untaken(ProtoReader in) {
-            String[] texts = texts(in, 2);
-            if (RoleCodec.isName(texts[0]) && untaken.size() < MAX_ROLES) {
-                untaken.put(texts[0], Texts.reason(texts[1], MAX_REASON));
-            } else {
-                leaveOut("invalid role \"%s\", or too many roles".formatted(Texts.shown(texts[0], 60)));
-            }
-        }
-
-        private void status(ProtoReader in) {
-            String[] texts = texts(in, 2);
-            if (status.size() < NodeStatus.MAX_LINES) {
-                status.put(Texts.shown(texts[0], StatusLine.MAX_NAME), Texts.shown(texts[1], StatusLine.MAX_REPORT));
-            } else {
-                leaveOut("more than %d lines of status".formatted(NodeStatus.MAX_LINES));
-            }
-        }
-
-        private void running(ProtoReader in, boolean isInstance) {
-            String[] texts = {"", "", "", ""};
-            int replicas = 1;
-            for (int field; (field = in.next()) != 0; ) {
-                if (field <= texts.length) {
-                    texts[field - 1] = in.utf8();
-                } else if (field == 5) {
-                    replicas = Math.clamp(in.varint(), 1, MAX_RUNNING);
-                }
-            }
-            if (running.size() >= MAX_RUNNING) {
-                throw new IllegalArgumentException("more than %d components".formatted(MAX_RUNNING));
-            }
-            if (!isInstance) {
-                Versions.checkName(texts[0]);
-            } else if (InstanceCodec.Key.parse(texts[0]).instance().isEmpty()) {
-                throw new IllegalArgumentException("invalid instance \"%s\"".formatted(texts[0]));
-            }
-            checkVersion(texts[1], isInstance && PLACED.contains(texts[2]) ? ACTIVE : texts[2]);
-            running.add(new Running(texts[0], texts[1], texts[2], Texts.reason(texts[3], MAX_REASON), replicas));
-        }
-
-        private static void checkVersion(String version, String state) {
-            if (LOADED.contains(state)) {
-                if (version.length() > Versions.MAX_LENGTH) {
-                    throw new IllegalArgumentException("a version of %d characters".formatted(version.length()));
-                }
-                Version.parseVersion(version);
-            } else if (ROLLOUT.contains(state)) {
-                if (Long.parseLong(version) < 0) {
-                    throw new IllegalArgumentException("a directive of number " + version);
-                }
-            } else if (!state.equals(MISSING) || !version.isEmpty()) {
-                throw new IllegalArgumentException("invalid state \"%s\"".formatted(Texts.shown(state, 60)));
-            }
-        }
-
-        private static String[] texts(ProtoReader in, int count) {
-            String[] texts = new String[count];
-            java.util.Arrays.fill(texts, "");
-            for (int field; (field = in.next()) != 0; ) {
-                if (field <= count) {
-                    texts[field - 1] = in.utf8();
-                }
-            }
-            return texts;
         }
     }
 }

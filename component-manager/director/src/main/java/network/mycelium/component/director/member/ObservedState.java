@@ -1,5 +1,6 @@
 package network.mycelium.component.director.member;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -66,6 +67,19 @@ public final class ObservedState {
             all.add(new LiveMember(member, state, view.of(member), isMaintained(member, state), at));
         }));
         return all;
+    }
+
+    /// See [Presence#delay].
+    public long delayMillis(LiveMember one) {
+        return presence.delay(one.member().peer()).toMillis();
+    }
+
+    /// The longest [Presence#delay] of a member that is alive, this node included.
+    public Duration delay() {
+        return presence.present().stream()
+                .map(one -> presence.delay(one.peer()))
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 
     private NodeState state(Presence.Present present) {

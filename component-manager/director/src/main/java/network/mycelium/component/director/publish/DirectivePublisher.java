@@ -46,6 +46,8 @@ public final class DirectivePublisher {
     /// How long a directive that selects nobody, or versions that no index lists, waits for news before it is
     /// refused.
     private static final Duration NEWS = Duration.ofSeconds(3);
+    /// On a slow network, that wait grows by this many measured delays.
+    private static final int DELAYS = 6;
 
     /// Every node places all of them whenever something changed.
     private static final int MAX_INSTANCES = 1_000;
@@ -124,7 +126,8 @@ public final class DirectivePublisher {
         long operators = observed.heard().stream()
                 .filter(one -> one.member().access() == Access.FULL)
                 .count();
-        long until = System.nanoTime() + (operators > 1 ? GATHER.toNanos() : 0);
+        long until = System.nanoTime()
+                + (operators > 1 ? GATHER.plus(observed.delay()).toNanos() : 0);
         while (true) {
             boolean isOther = statements
                     .find(signed.kind(), signed.key())
@@ -200,7 +203,8 @@ public final class DirectivePublisher {
 
     /// What was just published elsewhere, or who just joined, takes a moment to be known here.
     private <T> Map<String, T> patiently(Supplier<Map<String, T>> objections) {
-        long until = System.nanoTime() + NEWS.toNanos();
+        long until = System.nanoTime()
+                + NEWS.plus(observed.delay().multipliedBy(DELAYS)).toNanos();
         Map<String, T> against;
         while (!(against = objections.get()).isEmpty()
                 && until - System.nanoTime() > 0

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
+import network.mycelium.component.director.member.NodeState;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.Metric.Sample;
 import network.mycelium.node.metrics.Metric.Type;
@@ -29,6 +30,8 @@ public final class DirectionMetrics implements MetricSource {
         long problems = nodes.stream()
                 .flatMap(node -> node.components().stream())
                 .filter(running -> !running.problem().isEmpty())
+                .filter(running -> !running.state().equals(NodeState.STARTING)
+                        || running.component().contains("/"))
                 .count();
         return List.of(
                 new Metric(

@@ -27,7 +27,7 @@ final class InventorySync implements ProtocolHandler, AutoCloseable {
     static final String PROTOCOL = "/mycelium/inventory/1.0.0";
 
     private static final Logger LOG = System.getLogger(InventorySync.class.getName());
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long RETRY_MILLIS = 2_000;
 
     private final Host host;

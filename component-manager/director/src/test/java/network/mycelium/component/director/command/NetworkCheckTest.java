@@ -78,4 +78,12 @@ class NetworkCheckTest {
         assertThat(NetworkCheck.stalled(Duration.ofMinutes(2)).map(Problem::problem))
                 .contains("this node has not applied the directives for 120 s");
     }
+
+    @Test
+    void a_component_that_is_being_loaded_is_named_and_is_no_problem() {
+        Finding finding = network(List.of(node(ME.toString(), true, new Running("tuner", "", "STARTING", "it loads"))));
+
+        well(finding);
+        assertThat(finding.detail()).isEqualTo("1 of 1 members alive; still starting here: tuner");
+    }
 }

@@ -17,6 +17,8 @@ import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Members;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.rollout.Rollouts;
+import network.mycelium.component.director.state.StateView;
+import network.mycelium.component.state.DrainParticipant.Remaining;
 import org.junit.jupiter.api.Test;
 
 /// What one look decides for one node.
@@ -98,5 +100,42 @@ class LocalInstancesTest {
         assertThat(beside(NodeState.STARTING, 0, db(0, Once.NO, "db"), List.of(), Set.of()))
                 .isEmpty();
         assertThat(local.having(List.of())).isEmpty();
+    }
+
+    /// What a drain waits for, after some looks of a node in maintenance whose replacement never becomes ready.
+    private List<Remaining> drain(String stateHere) {
+        Directive web = db(1, Once.NO, "web");
+        var drain = new Drain(null);
+        List<Terms> held = List.of(new Terms(web.key(), web.settings(), false));
+        List<Remaining> left = List.of();
+        for (long now : new long[] {0, 1000, 60_000}) {
+            LiveMember self = held.isEmpty() ? member(0) : member(0, new Running(web.key(), "0.0.0.a", stateHere, ""));
+            var view = Members.view(
+                    now,
+                    true,
+                    0,
+                    List.of(
+                            new LiveMember(self.member(), self.state(), self.roles(), true, 0),
+                            member(1, new Running(web.key(), "0.0.0.a", NodeState.STARTING, "its probe fails"))));
+            Set<String> here = held.isEmpty() ? Set.of() : Set.of(web.key());
+            held = local.decide(List.of(web), Set.of(), view, true, held, Set.of())
+                    .terms();
+            left = drain.look(List.of(web), here, local.placement(), view, StateView.EMPTY)
+                    .orElseThrow();
+        }
+        return left;
+    }
+
+    @Test
+    void a_drain_does_not_wait_for_what_was_not_ready_before() {
+        assertThat(drain(NodeState.STARTING)).isEmpty();
+        assertThat(drain(NodeState.FAILED)).isEmpty();
+    }
+
+    @Test
+    void a_drain_waits_for_the_replacement_of_what_was_ready_and_says_why() {
+        assertThat(drain(NodeState.ACTIVE))
+                .extracting(Remaining::detail)
+                .containsExactly("is not ready yet on node1: its probe fails");
     }
 }

@@ -61,7 +61,7 @@ final class SimulatedInstances {
         void boot() {
             rollouts = Rollouts.ofInstances(disk, all -> disk = List.copyOf(all));
             local = new LocalInstances(rollouts, () -> Instant.EPOCH);
-            detector = new FailureDetector(() -> PATIENCE);
+            detector = new FailureDetector(() -> PATIENCE, _ -> 0);
             inbox.clear();
             since.clear();
             booted = now;

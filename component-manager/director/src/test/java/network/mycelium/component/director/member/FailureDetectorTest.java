@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class FailureDetectorTest {
     private static final long PATIENCE = 10_000;
 
-    private final FailureDetector detector = new FailureDetector(() -> PATIENCE);
+    private long delay;
+    private final FailureDetector detector = new FailureDetector(() -> PATIENCE, _ -> delay);
     private Set<String> members = Set.copyOf(Members.ids(1, 2, 3));
 
     private List<String> living(long now, int... heard) {
@@ -57,7 +58,7 @@ class FailureDetectorTest {
 
     @Test
     void without_patience_it_is_as_it_is_heard() {
-        var hasty = new FailureDetector(() -> 0);
+        var hasty = new FailureDetector(() -> 0, _ -> 0);
         hasty.look(0, List.of(Members.heard(1, 0), Members.heard(2, 0)), members);
         assertThat(hasty.look(1, List.of(Members.heard(1, 1)), members)).hasSize(1);
         assertThat(hasty.look(2, List.of(Members.heard(1, 2), Members.heard(2, 2)), members))
@@ -91,5 +92,16 @@ class FailureDetectorTest {
         living(12_000, 1, 2);
         assertThat(detector.isSettled(12_000, List.of(Members.heard(1, 12_000), Members.heard(2, 12_000))))
                 .isFalse();
+    }
+
+    @Test
+    void a_member_whose_heartbeats_were_late_is_waited_for_longer_and_returns_as_soon_as_any() {
+        delay = 4000;
+        living(0, 1, 2);
+
+        assertThat(living(24_000, 1)).contains(Members.id(2));
+        assertThat(living(24_001, 1)).containsExactly(Members.id(1));
+        living(30_000, 1, 2);
+        assertThat(living(30_000 + PATIENCE, 1, 2)).contains(Members.id(2));
     }
 }

@@ -2,6 +2,7 @@ package network.mycelium.component.director.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -56,5 +57,17 @@ class NodeStateTest {
             byte[] report = NodeState.UNKNOWN.withListed(listed).toBytes();
             assertThat(NodeState.parse(report).listed()).contains(listed);
         }
+    }
+
+    @Test
+    void a_component_that_is_being_loaded_is_starting_and_earlier_versions_read_it_as_missing() {
+        var loading = new Running("tuner", "", NodeState.STARTING, "it loads");
+        byte[] report = Members.heard(1, 0, loading).state().toBytes();
+
+        assertThat(NodeState.parse(report).running()).containsExactly(loading);
+        assertThat(NodeState.parse(report).problem()).isEmpty();
+        assertThat(new String(report, StandardCharsets.ISO_8859_1))
+                .contains(NodeState.MISSING)
+                .doesNotContain(NodeState.STARTING);
     }
 }

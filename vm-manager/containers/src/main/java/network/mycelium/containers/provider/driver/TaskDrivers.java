@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.driver.TaskContext;
@@ -33,6 +34,8 @@ public final class TaskDrivers implements TaskLauncher {
     private final Map<String, RuntimeDriver> builtIn;
     private final ExternalDrivers external;
     private final StartGuard guard;
+    /// The instance of each replica that is being started.
+    private final List<String> starting = new CopyOnWriteArrayList<>();
     /// Guarded by this.
     private boolean forgot;
 
@@ -69,9 +72,19 @@ public final class TaskDrivers implements TaskLauncher {
             throw new WaitingException(InstanceHealth.State.STARTING, permit.reason());
         }
         RuntimeDriver driver = builtIn.get(deployment.driver().name());
-        RuntimeTask task = driver == null ? external.start(deployment, context) : driver.start(context);
-        guard.watch(task, context::restart);
-        return task;
+        starting.add(deployment.instance());
+        try {
+            RuntimeTask task = driver == null ? external.start(deployment, context) : driver.start(context);
+            guard.watch(task, context::restart);
+            return task;
+        } finally {
+            starting.remove(deployment.instance());
+        }
+    }
+
+    @Override
+    public boolean isStarting(String instance) {
+        return starting.contains(instance);
     }
 
     @Override

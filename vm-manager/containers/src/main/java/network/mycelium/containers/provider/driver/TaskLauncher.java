@@ -19,6 +19,11 @@ public interface TaskLauncher {
     /// @throws Exception with a message for the operator
     RuntimeTask start(Deployment deployment, TaskContext context) throws Exception;
 
+    /// Whether a [#start] of one of the deployment's replicas has not returned yet.
+    default boolean isStarting(String instance) {
+        return false;
+    }
+
     /// See [RuntimeDriver#adopt].
     RuntimeTask adopt(Container container, Deployment deployment, Runnable restart) throws Exception;
 

@@ -267,6 +267,11 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
         return health;
     }
 
+    @Override
+    public boolean isPreparing(String instance) {
+        return launcher.isStarting(instance);
+    }
+
     /// As [#instances], with an entry `INSTANCE/NUMBER` for each replica of an instance that has several here.
     public Map<String, Health> healthOfEach() {
         Map<String, Health> health = new LinkedHashMap<>();
