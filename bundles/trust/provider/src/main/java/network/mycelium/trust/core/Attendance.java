@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import network.mycelium.trust.Outcome;
 
 /// Judges members by whether they are there: an hour without a gap is correct, going away is absence. What a node
@@ -25,14 +26,15 @@ public final class Attendance<P> {
 
     /// @param now since some moment; grows
     /// @param there the other members that live
-    public List<Judged<P>> look(Duration now, Set<P> there) {
+    /// @param isDead whether one that is not among them has failed, and is not only slow
+    public List<Judged<P>> look(Duration now, Set<P> there, Predicate<P> isDead) {
         List<Judged<P>> judged = new ArrayList<>();
         if (now.minus(last).compareTo(MAX_GAP) > 0 || there.isEmpty()) {
             present.clear();
         }
         last = now;
         present.keySet().stream()
-                .filter(member -> !there.contains(member))
+                .filter(member -> !there.contains(member) && isDead.test(member))
                 .toList()
                 .forEach(gone -> {
                     present.remove(gone);

@@ -62,8 +62,9 @@ public final class AttendanceWatch {
             Set<PeerId> there = new HashSet<>();
             presence.present().forEach(member -> there.add(member.peer()));
             there.remove(self);
+
             attendance
-                    .look(now, there)
+                    .look(now, there, member -> presence.state(member) == Presence.State.DEAD)
                     .forEach(judged -> trust.report(
                             judged.member(),
                             Aspect.RELIABILITY,

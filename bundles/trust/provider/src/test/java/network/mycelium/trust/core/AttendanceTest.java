@@ -12,12 +12,14 @@ import org.junit.jupiter.api.Test;
 
 class AttendanceTest {
     private final Attendance<String> attendance = new Attendance<>();
+    private Set<String> slow = Set.of();
     private int minute;
 
     private List<Judged<String>> pass(int minutes, String... there) {
         List<Judged<String>> judged = new ArrayList<>();
         for (int i = 0; i < minutes; i++) {
-            judged.addAll(attendance.look(Duration.ofMinutes(minute++), Set.of(there)));
+            judged.addAll(
+                    attendance.look(Duration.ofMinutes(minute++), Set.of(there), member -> !slow.contains(member)));
         }
         return judged;
     }
@@ -44,5 +46,13 @@ class AttendanceTest {
         assertThat(pass(1, "a")).isEmpty();
         assertThat(pass(5)).as("cut off from all").isEmpty();
         assertThat(pass(30, "a")).isEmpty();
+    }
+
+    @Test
+    void a_member_that_is_only_suspected_is_not_absent_and_keeps_its_hour() {
+        pass(30, "a", "b");
+        slow = Set.of("b");
+        assertThat(pass(1, "a")).isEmpty();
+        assertThat(pass(30, "a", "b")).contains(new Judged<>("b", Outcome.CORRECT));
     }
 }

@@ -49,14 +49,16 @@ public final class BuiltInRules {
         return List.of(
                 alert(
                         "MemberDown",
-                        "mycelium_member_up == 0 unless on (node) mycelium_member_maintenance == 1",
+                        "mycelium_member_up == 0 unless on (node) mycelium_member_maintenance == 1"
+                                + " unless on (node) mycelium_member_slow == 1",
                         new Timing("10s", ""),
                         Severity.CRITICAL,
                         "unreachable",
                         "The member {{ $labels.node }} is unreachable."),
                 alert(
                         "TooFewReplicas",
-                        "mycelium_directive_replicas_desired - mycelium_directive_replicas_running > 0",
+                        "%1$sdesired - %1$srunning > 0 unless %1$sdesired - %1$srunning <= %1$sstarting"
+                                .formatted("mycelium_directive_replicas_"),
                         new Timing("2m", ""),
                         Severity.ERROR,
                         "{{ $labels.directive }} lacks {{ $value }} of its replicas",
@@ -180,7 +182,8 @@ public final class BuiltInRules {
         return alert(
                 name,
                 "mycelium_sensor_%s == 1".formatted(gauge),
-                new Timing("", ""),
+                // A node that was paused has missed readings too.
+                new Timing(gauge.equals("silent") ? "10s" : "", ""),
                 Severity.WARNING,
                 text,
                 "The sensor " + text + ".");

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import network.mycelium.component.Director;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.health.HealthCheck;
@@ -79,6 +80,9 @@ public final class AlertComponent implements MetricSource, HealthCheck {
     volatile Director director;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile Presence presence;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     void bindFiles(RuleFiles bound) {
         bound.listen(ticking::wake);
         files.set(bound);
@@ -100,7 +104,8 @@ public final class AlertComponent implements MetricSource, HealthCheck {
                         stores,
                         series,
                         notifier,
-                        () -> Optional.ofNullable(director)),
+                        () -> Optional.ofNullable(director),
+                        () -> Optional.ofNullable(presence)),
                 new AlertNode.Scheduling(InstantSource.system(), evaluations, ticking::wake, syncing::wake));
         listening = members.listen(node::membersChanged);
         syncing.start();

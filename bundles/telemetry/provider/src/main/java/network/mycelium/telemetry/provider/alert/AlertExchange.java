@@ -31,7 +31,8 @@ final class AlertExchange implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(AlertExchange.class.getName());
     private static final int MAX_MESSAGE = AlertRecords.MAX_RECORD + (1 << 20);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+    private static final Duration CLOSE = Duration.ofSeconds(5);
     private static final Duration PERIOD = Duration.ofSeconds(30);
     private static final Duration RETRY = Duration.ofSeconds(1);
     /// A member that does not respond delays a takeover by this many attempts at most.
@@ -157,7 +158,7 @@ final class AlertExchange implements AutoCloseable {
     @Override
     public void close() throws Exception {
         try (handler) {
-            gossip.awaitPushes(TIMEOUT);
+            gossip.awaitPushes(CLOSE);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.component.Director;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.metrics.Counter;
@@ -48,7 +49,8 @@ final class AlertNode implements AlertEngine.Ports, AutoCloseable {
             Stores stores,
             TimeSeries series,
             Notifier notifier,
-            Supplier<Optional<Director>> director) {}
+            Supplier<Optional<Director>> director,
+            Supplier<Optional<Presence>> presence) {}
 
     /// @param tick requests a call of [#tick]
     /// @param sync requests a call of [#sync]
@@ -77,7 +79,7 @@ final class AlertNode implements AlertEngine.Ports, AutoCloseable {
         records = new AlertRecords(services.envelopes, members, this::added);
         log.restore(records);
         alerts = new MergedAlerts(records, members, this::now, new SecureRandom()::nextLong, this::flush);
-        memberSeries = new MemberSeries(services.series);
+        memberSeries = new MemberSeries(services.series, services.presence);
         drains = metrics.counter("mycelium_alert_drains_total", "Times that an alert has drained this node.");
         engine = new AlertEngine(this, records, evaluationMetrics());
         exchange = new AlertExchange(services.host, members, records, scheduling.clock);

@@ -1,15 +1,19 @@
 package network.mycelium.telemetry.provider.alert;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Ordinals;
+import network.mycelium.identity.Presence;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryScope;
 import network.mycelium.telemetry.series.Sample;
@@ -24,18 +28,27 @@ final class MemberSeries {
     private static final String DESIRED = "mycelium_directive_replicas_desired";
     private static final String RUNNING = "mycelium_directive_replicas_running";
 
+    private static final String SLOW = "mycelium_member_slow";
+    private static final String STARTING = "mycelium_directive_replicas_starting";
+    /// A member whose heartbeats have been this late may only be stalled when it is suspected.
+    private static final Duration LATE = Duration.ofSeconds(1);
+
     private final TimeSeries series;
+    private final Supplier<Optional<Presence>> presence;
     /// Null until the series of the node's previous run are read.
     private Set<Labels> written;
 
-    MemberSeries(TimeSeries series) {
+    /// @param presence empty outside a network
+    MemberSeries(TimeSeries series, Supplier<Optional<Presence>> presence) {
+        this.presence = presence;
         this.series = series;
     }
 
     /// @param director empty outside a network
     synchronized void record(Optional<Director> director, long time) {
         if (written == null) {
-            String names = "{__name__=~\"%s\"}".formatted(String.join("|", UP, MAINTENANCE, DESIRED, RUNNING));
+            String names =
+                    "{__name__=~\"%s\"}".formatted(String.join("|", UP, MAINTENANCE, SLOW, DESIRED, RUNNING, STARTING));
             written = series.query(names, time, QueryScope.NODE).series().stream()
                     .map(Series::labels)
                     .collect(Collectors.toSet());
@@ -49,11 +62,24 @@ final class MemberSeries {
                 .toList());
     }
 
-    private static Map<Labels, Double> read(Director director, long time) {
+    /// Whether an unreachable member has been slow, and failure detection has not declared it dead yet.
+    private boolean isSlow(Director.NodeReport node) {
+        return !node.alive()
+                && presence.get()
+                        .filter(known -> {
+                            PeerId peer = PeerId.parse(node.peer());
+                            return known.state(peer) != Presence.State.DEAD
+                                    && known.delay(peer).compareTo(LATE) >= 0;
+                        })
+                        .isPresent();
+    }
+
+    private Map<Labels, Double> read(Director director, long time) {
         Map<Labels, Double> values = new HashMap<>();
         List<Director.NodeReport> nodes = director.nodes();
         for (Director.NodeReport node : nodes) {
             values.put(Labels.of(Labels.NAME, UP, Labels.NODE, node.name()), node.alive() ? 1.0 : 0);
+            values.put(Labels.of(Labels.NAME, SLOW, Labels.NODE, node.name()), isSlow(node) ? 1.0 : 0);
             values.put(
                     Labels.of(Labels.NAME, MAINTENANCE, Labels.NODE, node.name()),
                     NodeDrain.isInMaintenance(node, Instant.ofEpochMilli(time)) ? 1.0 : 0);
@@ -71,6 +97,11 @@ final class MemberSeries {
                         labels.with(Labels.NAME, RUNNING),
                         Ordinals.expand(directive).stream()
                                 .mapToDouble(part -> running(director, part, living))
+                                .sum());
+                values.put(
+                        labels.with(Labels.NAME, STARTING),
+                        Ordinals.expand(directive).stream()
+                                .mapToDouble(part -> starting(part, living))
                                 .sum());
             }
         }
@@ -100,5 +131,15 @@ final class MemberSeries {
                             .sum();
         }
         return count;
+    }
+
+    /// A start that makes no progress is reported as failed.
+    private static int starting(Directive directive, List<Director.NodeReport> living) {
+        return living.stream()
+                .flatMap(node -> node.components().stream())
+                .filter(one ->
+                        one.component().equals(directive.key()) && one.state().equals("STARTING"))
+                .mapToInt(Director.Running::replicas)
+                .sum();
     }
 }

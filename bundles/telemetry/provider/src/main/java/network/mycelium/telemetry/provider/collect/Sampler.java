@@ -17,7 +17,7 @@ import network.mycelium.telemetry.series.Sample;
 /// Reads the host as the job `node`, and the node's metrics as the job `mycelium`. Only [#problems] is thread-safe.
 final class Sampler implements AutoCloseable {
     private static final int MAX_SAMPLES = 100_000;
-    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(5);
 
     private interface Part {
         void read() throws IOException, InterruptedException;

@@ -21,7 +21,7 @@ final class StatusProtocol {
     private final Host host;
     private final RequestResponse<Void, ChannelStatuses> rpc = RequestResponse.withoutRequest(
             ID,
-            Duration.ofSeconds(3),
+            Duration.ofSeconds(15),
             new MessageCodec<>(256 << 10, ChannelStatuses::toByteArray, StatusProtocol::parse));
 
     StatusProtocol(Host host) {

@@ -32,7 +32,7 @@ final class SeriesProtocol {
     private static final int MAX_RESPONSE = 32 << 20;
     private static final int MAX_LISTED = 4096;
     /// Limits each read and write, so a member that hangs delays a query no longer.
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Host host;
     private final RequestResponse<SeriesRequest, SeriesResponse> rpc;

@@ -60,6 +60,12 @@ class BuiltInRulesTest {
         network.set(0, "mycelium_member_up", "node", "elm");
         network.set(0, "mycelium_member_up", "node", "oak");
         network.set(1, "mycelium_member_maintenance", "node", "oak");
+        network.set(0, "mycelium_member_up", "node", "ash");
+        network.set(1, "mycelium_member_slow", "node", "ash");
+        network.set(2, "mycelium_directive_replicas_desired", "directive", "loading");
+        network.set(1, "mycelium_directive_replicas_running", "directive", "loading");
+        network.set(1, "mycelium_directive_replicas_starting", "directive", "loading");
+        network.set(1, "mycelium_directive_replicas_starting", "directive", "web");
         network.set(3, "mycelium_directive_replicas_desired", "directive", "web");
         network.set(1, "mycelium_directive_replicas_running", "directive", "web");
         network.set(-7, "mycelium_clock_offset_seconds", "node", "n0");

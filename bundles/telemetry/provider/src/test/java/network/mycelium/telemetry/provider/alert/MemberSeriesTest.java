@@ -2,6 +2,7 @@ package network.mycelium.telemetry.provider.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.ReplicaLayout;
+import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statement;
 import network.mycelium.node.Fakes;
 import network.mycelium.telemetry.provider.MemoryTimeSeries;
@@ -45,7 +47,7 @@ class MemberSeriesTest {
     }
 
     private Map<String, Double> lacking(long time) {
-        new MemberSeries(series).record(director, time);
+        new MemberSeries(series, Optional::empty).record(director, time);
         return series.query(LACKING, time, QueryScope.NODE).series().stream()
                 .collect(Collectors.toMap(one -> one.labels().get("directive"), one -> one.value(0)));
     }
@@ -79,5 +81,38 @@ class MemberSeriesTest {
         report("oak", true, 0);
 
         assertThat(lacking(1000)).containsEntry("app/web", 1.0);
+    }
+
+    @Test
+    void an_unreachable_member_is_slow_if_it_was_late_before_and_is_not_dead_yet() {
+        report("12D3KooWAYjxA62dWgahX1Sef6ruxhtoU2J1B7isUVrS6HNGJxKS", false, 0);
+
+        assertThat(slow(Presence.State.SUSPECTED, 2000, 1000)).isOne();
+        assertThat(slow(Presence.State.SUSPECTED, 20, 2000)).isZero();
+        assertThat(slow(Presence.State.DEAD, 2000, 3000)).isZero();
+    }
+
+    private double slow(Presence.State state, long delayMillis, long time) {
+        Presence presence =
+                Fakes.of(Presence.class, Map.of("state", _ -> state, "delay", _ -> Duration.ofMillis(delayMillis)));
+        new MemberSeries(series, () -> Optional.of(presence)).record(director, time);
+        return series.query("mycelium_member_slow", time, QueryScope.NODE)
+                .series()
+                .getFirst()
+                .value(0);
+    }
+
+    @Test
+    void replicas_that_are_starting_are_counted_apart() {
+        direct("web", 3, Directive.Spread.NODES.layout());
+        report("elm", true, 0, running("web", "STARTING", 2));
+        report("oak", true, 0, running("web", "FAILED", 1));
+
+        assertThat(lacking(1000)).containsEntry("app/web", 3.0);
+        assertThat(series.query("mycelium_directive_replicas_starting", 1000, QueryScope.NODE)
+                        .series()
+                        .getFirst()
+                        .value(0))
+                .isEqualTo(2);
     }
 }

@@ -127,7 +127,8 @@ final class TestNodes implements AutoCloseable {
                         disk(stores),
                         series,
                         notifier(),
-                        () -> director),
+                        () -> director,
+                        Optional::empty),
                 new AlertNode.Scheduling(() -> Instant.ofEpochMilli(now), Runnable::run, () -> {}, () -> {}));
         running.put(name, new Running(node, host, stores));
         return node;
