@@ -42,7 +42,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
     private static final int MAX_AT_ONCE = 8;
     private static final int MAX_PER_CALLER = 3;
     private static final int FOR_OPERATORS = 1;
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MAX_RUN = Duration.ofMinutes(10);
 
     private final Host host;
@@ -86,7 +86,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
             host.connect(member, addresses(member));
         }
         try (Stream stream = host.open(member, PROTOCOL)) {
-            stream.timeout(MAX_RUN.plus(PATIENCE));
+            stream.timeout(MAX_RUN.plus(TIMEOUT));
             Delimited.write(stream, ShellMessages.command(words));
             while (true) {
                 var answer = new ProtoReader(Delimited.read(stream.input(), 2 * MAX_PIECE));
@@ -116,7 +116,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
 
     @Override
     public void handle(Stream stream) throws IOException {
-        stream.timeout(PATIENCE);
+        stream.timeout(TIMEOUT);
         List<String> words = ShellMessages.words(Delimited.read(stream.input(), MAX_COMMAND));
         Shell.User user = user(stream.peer());
         OutputStream error = new Pieces(stream, ShellMessages.ERROR);

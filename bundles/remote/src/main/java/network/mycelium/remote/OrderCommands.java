@@ -52,7 +52,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `network:` commands on other nodes: one command on one node, and orders for many.
 @Component(service = CommandGroup.class)
 public final class OrderCommands implements CommandGroup {
-    private static final int TIMEOUT_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 60;
     /// Part of the protocol: `network outcomes` on other nodes, also older ones, matches this text.
     private static final String UNKNOWN = "Nothing is known here of what became";
     private static final Pattern DONE = Pattern.compile("exit \\d{1,10} at (\\d{4}-\\d\\d-\\d\\dT[0-9:.]{5,20}Z)");

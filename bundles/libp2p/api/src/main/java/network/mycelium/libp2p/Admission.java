@@ -18,4 +18,10 @@ public interface Admission {
     ///
     /// @throws Libp2pException REFUSED with the reason; the connection is then closed
     void admit(Connection connection) throws IOException;
+
+    /// Whether a connection that is not admitted yet stays open for another handshake timeout, because the peer has
+    /// authenticated itself for a longer exchange. Must not block.
+    default boolean needsMoreTime(Connection connection) {
+        return false;
+    }
 }

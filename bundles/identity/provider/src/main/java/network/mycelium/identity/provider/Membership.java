@@ -67,13 +67,13 @@ final class Membership implements AutoCloseable {
     private static final Duration TICK = Duration.ofMinutes(1);
 
     /// How long members have to acknowledge that this node leaves. Those of format 2 never do.
-    private static final Duration UNTIL_LEFT = Duration.ofSeconds(3);
+    private static final Duration UNTIL_LEFT = Duration.ofSeconds(15);
 
     private final Path directory;
     private final Network network;
     private final Host host;
     private final PeerId self;
-    private final FirstSync sync = new FirstSync();
+    private final FirstSync sync = new FirstSync(this::isConnected);
     private final NetworkDocuments documents;
     private final NetworkStatements statements;
     private final Certificates certificates;
@@ -168,13 +168,7 @@ final class Membership implements AutoCloseable {
     /// Offers what members offer each other.
     void start() {
         offers.add(host.handle(MembershipProof.PROTOCOL, proof));
-        offers.add(host.handle(JoinProtocol.PROTOCOL, stream -> {
-            try {
-                JoinProtocol.answer(stream, invitations);
-            } finally {
-                proof.isOver(stream.connection());
-            }
-        }));
+        offers.add(host.handle(JoinProtocol.PROTOCOL, stream -> proof.answerJoin(stream, invitations)));
         if (Succession.isIn(directory)) {
             offers.add(host.handle(Succession.PROTOCOL, stream -> {
                 try {
@@ -331,6 +325,10 @@ final class Membership implements AutoCloseable {
 
     Optional<Member> member(PeerId peer) {
         return documents.member(peer);
+    }
+
+    private boolean isConnected() {
+        return !host.connections().isEmpty();
     }
 
     boolean isMember() {

@@ -36,7 +36,7 @@ record MembershipStatus(
         long started)
         implements MembershipMonitor {
     /// How long the first sync after a start may take.
-    private static final Duration FIRST_SYNC = Duration.ofSeconds(30);
+    private static final Duration FIRST_SYNC = Duration.ofSeconds(60);
 
     @Override
     public MembershipReport report() {

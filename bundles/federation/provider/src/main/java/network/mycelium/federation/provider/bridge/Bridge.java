@@ -124,7 +124,7 @@ public final class Bridge implements AutoCloseable {
     private boolean hasContact() {
         NodeServices node = context.node();
         Set<PeerId> alive = new HashSet<>(Set.of(node.host().id()));
-        node.presence().present().forEach(member -> alive.add(member.peer()));
+        node.presence().present().stream().filter(NetworkContact::isHeard).forEach(member -> alive.add(member.peer()));
         int members = (int) node.identity().members().stream()
                 .filter(member -> !member.revoked())
                 .count();

@@ -19,7 +19,7 @@ import network.mycelium.libp2p.core.wire.TimedInput;
 public final class Discovery {
     static final String PROTOCOL = "/mycelium/federation/discover/1";
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private Discovery() {}
 

@@ -1,11 +1,16 @@
 package network.mycelium.federation.provider.bridge;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.PeerId;
 
 /// Decides whether a bridge would learn of a revocation. One that would not must stop. Not thread-safe.
 public final class NetworkContact {
+    /// Failure detection waits longer for slow members, which must not extend the grace period.
+    private static final Duration SILENCE = Duration.ofSeconds(3);
+
     private final Timing timing;
     private boolean inContact;
     private boolean serving;
@@ -13,6 +18,10 @@ public final class NetworkContact {
 
     public NetworkContact(Timing timing) {
         this.timing = timing;
+    }
+
+    static boolean isHeard(Presence.Present member) {
+        return member.silence().compareTo(SILENCE) <= 0;
     }
 
     /// A bridge has contact while it reaches a majority of the operators, or another member and half of all members.

@@ -12,7 +12,7 @@ import network.mycelium.federation.provider.stream.UnavailableException;
 /// This node's bridge while it has one, and a way to wait for its changes. Thread-safe.
 public final class LocalBridge {
     /// A member that was just promoted needs a moment to learn that, and to open its host.
-    private static final Duration START = Duration.ofSeconds(5);
+    private static final Duration START = Duration.ofSeconds(20);
 
     private volatile Optional<Bridge> bridge = Optional.empty();
     private Optional<BridgeStatus> status = Optional.empty();

@@ -40,7 +40,7 @@ record LocalNode(
     private static final int ATTEMPTS = 10;
 
     /// How long a node that has just started tries to reach a member before it leaves.
-    private static final Duration FAREWELL = Duration.ofSeconds(10);
+    private static final Duration FAREWELL = Duration.ofSeconds(30);
 
     private void unload(ComponentStatus component) throws IOException {
         var change = new Change(Change.Kind.UNLOAD, component.name() + "@" + component.version(), HOLDER, true);

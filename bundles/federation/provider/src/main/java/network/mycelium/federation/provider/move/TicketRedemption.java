@@ -36,7 +36,7 @@ record TicketRedemption(Host host, Envelopes envelopes, Sealing sealing, Network
     private static final String DOMAIN = "mycelium-move";
     private static final byte[] NONE = {};
     private static final int MAX_MESSAGE = 12 << 10;
-    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final MessageCodec<byte[]> BYTES =
             new MessageCodec<>(MAX_MESSAGE, Function.identity(), Function.identity());
 

@@ -29,7 +29,7 @@ import network.mycelium.federation.provider.stream.UnavailableException;
 /// Thread-safe.
 public final class SharedServices implements ServiceSource, OperationHandler, AutoCloseable {
     /// The exporting proxy waits for a ready replica.
-    private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration REPLICA_TIMEOUT = Duration.ofSeconds(45);
 
     private static final String NO_PROXY = "the bridge does not run the component containers";
 

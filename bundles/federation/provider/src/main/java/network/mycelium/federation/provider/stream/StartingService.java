@@ -7,7 +7,7 @@ import network.mycelium.identity.NetworkIdentity;
 
 /// Waits for a service that only a member has. The commands that use it are registered before it has started.
 public final class StartingService {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(50);
 
     private StartingService() {}

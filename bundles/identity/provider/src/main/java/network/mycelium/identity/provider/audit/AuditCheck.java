@@ -34,7 +34,7 @@ public final class AuditCheck implements ProtocolHandler, MetricSource {
     private static final Logger LOG = System.getLogger(AuditCheck.class.getName());
     private static final int MAX_ANSWER = 64 * 1024;
     private static final int MAX_KEYS = 16;
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final Host host;
     private final AuditLog log;

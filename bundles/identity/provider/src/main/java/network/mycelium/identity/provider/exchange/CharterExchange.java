@@ -35,7 +35,7 @@ public final class CharterExchange {
 
     private static final int MAX_LARGE = 8;
     private static final Semaphore LARGE = new Semaphore(MAX_LARGE);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /// What the two have in common at the end.
     enum Common {

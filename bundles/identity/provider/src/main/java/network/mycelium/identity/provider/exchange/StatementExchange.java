@@ -46,7 +46,7 @@ public final class StatementExchange implements ProtocolHandler, ConnectionListe
     private static final int MAX_ANSWER = MAX_ITEMS + MAX_SUMMARY;
     /// Comparisons that others begin, one at a time for each: a message of one is held in memory whole.
     static final int AT_ONCE = 4;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(500);
 

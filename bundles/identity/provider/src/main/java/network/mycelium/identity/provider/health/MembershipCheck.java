@@ -20,7 +20,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(immediate = true)
 public final class MembershipCheck implements HealthCheck {
     /// How long loading the network's documents may take after a start.
-    private static final Duration STARTUP = Duration.ofSeconds(60);
+    private static final Duration STARTUP = Duration.ofMinutes(3);
 
     private final Path directory;
     private final long started = System.nanoTime();

@@ -37,10 +37,10 @@ public final class CloneDetector implements ProtocolHandler, ConnectionListener,
     /// Of one peer; a peer with more connections causes no more work.
     private static final int MAX_CONNECTIONS = 4;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     /// How long a finding is shown after it was last confirmed.
-    private static final Duration VALID = Duration.ofSeconds(20);
+    private static final Duration VALID = Duration.ofSeconds(40);
 
     /// `InstanceRequest` of `membership.proto`.
     ///

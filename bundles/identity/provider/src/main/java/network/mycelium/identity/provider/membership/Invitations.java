@@ -23,7 +23,7 @@ import network.mycelium.libp2p.Stream;
 /// Issues join tickets, and admits the nodes that present them. Thread-safe.
 public final class Invitations implements JoinProtocol.Issuer {
     private static final Logger LOG = System.getLogger(Invitations.class.getName());
-    /// Shorter than the timeout of the joining node.
+    /// For a connection to a member. With the sync, it is shorter than the timeout of the joining node.
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration MAX_TICKET_LIFE = Duration.ofDays(365);

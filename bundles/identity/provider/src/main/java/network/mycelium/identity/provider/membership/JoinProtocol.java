@@ -15,7 +15,10 @@ public final class JoinProtocol {
     public static final String PROTOCOL = "/mycelium/join/2.0.0";
     private static final int MAX_REQUEST = Tickets.MAX_SIZE + 1024;
     private static final int MAX_ANSWER = 64 << 20;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /// For each read of a stranger's request.
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    /// For each read and write of the answer, which the issuer signs and stores first, perhaps after its first sync.
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(2);
 
     /// What a ticket is exchanged for.
     ///
@@ -31,14 +34,19 @@ public final class JoinProtocol {
 
     private JoinProtocol() {}
 
-    public static void answer(Stream stream, Issuer issuer) throws IOException {
+    /// @param received called when the request has arrived
+    /// @param refused called if the ticket is not accepted
+    static void answer(Stream stream, Issuer issuer, Runnable received, Runnable refused) throws IOException {
         stream.timeout(TIMEOUT);
         JoinAnswer answer;
         try {
             JoinRequest request = JoinRequest.parse(Delimited.read(stream.input(), MAX_REQUEST));
+            received.run();
             Welcome welcome = issuer.welcome(issuer.read(request.ticket()), stream, request.name());
+            stream.timeout(ANSWER_TIMEOUT);
             answer = new JoinAnswer("", welcome.genesis(), welcome.documents());
         } catch (IdentityException | IllegalArgumentException e) {
+            refused.run();
             answer = JoinAnswer.refusal(String.valueOf(e.getMessage()));
         }
         Delimited.write(stream, answer.toBytes());
@@ -48,7 +56,7 @@ public final class JoinProtocol {
 
     public static Welcome ask(Connection connection, String ticket, String name) throws IdentityException {
         try (Stream stream = connection.open(PROTOCOL)) {
-            stream.timeout(TIMEOUT);
+            stream.timeout(ANSWER_TIMEOUT);
             Delimited.write(stream, new JoinRequest(ticket, name).toBytes());
             JoinAnswer answer = JoinAnswer.parse(Delimited.read(stream.input(), MAX_ANSWER));
             if (!answer.refused().isEmpty()) {

@@ -16,7 +16,6 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.identity.JoinRelay;
@@ -37,6 +36,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Both ends of a connection prove that they are members of this network, before anything else happens on it.
 ///
@@ -61,7 +61,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     private static final byte[] TYPE = {};
     private static final int MAX_HELLO = 256;
     private static final int MAX_PROOF = 256 << 10;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REFUSAL_SHOWN = Duration.ofMinutes(1);
 
     private final byte[] network;
@@ -72,6 +72,8 @@ public final class MembershipProof implements Admission, ProtocolHandler {
     /// Connections whose other side dialled, and what came of its proof; forgotten with the connection.
     private final Map<Connection, CompletableFuture<Void>> incoming = Collections.synchronizedMap(new WeakHashMap<>());
 
+    /// Connections on which a ticket is being redeemed. The timeouts of that stream limit them.
+    private final Set<Connection> joining = ConcurrentHashMap.newKeySet();
     /// When members last refused this node's proof, as [System#nanoTime] gives it.
     private final Map<PeerId, Long> refusedBy = new ConcurrentHashMap<>();
 
@@ -97,7 +99,7 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             return;
         }
         try {
-            waiting(connection).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            awaitProof(connection);
         } catch (ExecutionException | TimeoutException e) {
             throw new Libp2pException(Kind.REFUSED, connection.peer() + " did not prove that it is a member", e);
         } catch (InterruptedException e) {
@@ -105,6 +107,27 @@ public final class MembershipProof implements Admission, ProtocolHandler {
             throw new Libp2pException(Kind.CLOSED, "The thread was interrupted", e);
         } finally {
             incoming.remove(connection);
+        }
+    }
+
+    private void awaitProof(Connection connection) throws ExecutionException, InterruptedException, TimeoutException {
+        ProgressDeadline.watching(TIMEOUT, () -> needsMoreTime(connection) ? System.nanoTime() : 0)
+                .get(waiting(connection));
+    }
+
+    @Override
+    public boolean needsMoreTime(Connection connection) {
+        return joining.contains(connection);
+    }
+
+    /// Answers a stranger's ticket. The documents of a large network take minutes on a slow link.
+    public void answerJoin(Stream stream, JoinProtocol.Issuer issuer) throws IOException {
+        Connection connection = stream.connection();
+        try {
+            JoinProtocol.answer(stream, issuer, () -> joining.add(connection), () -> joining.remove(connection));
+        } finally {
+            joining.remove(connection);
+            isOver(connection);
         }
     }
 

@@ -42,7 +42,7 @@ public final class ContentKeys implements ProtocolHandler, MetricSource {
     /// Readers that are asked before it is given up.
     private static final int MAX_ASKED = 16;
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final byte[] network;
     private final Host host;

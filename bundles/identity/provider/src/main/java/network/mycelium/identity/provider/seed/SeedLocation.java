@@ -15,7 +15,7 @@ import network.mycelium.identity.SeedSpores;
 /// A location that stores a text with several writers. A writer replaces only the version that it has read.
 public interface SeedLocation {
     /// For a whole request, however slowly its answer trickles.
-    Duration TIMEOUT = Duration.ofSeconds(15);
+    Duration TIMEOUT = Duration.ofSeconds(45);
 
     /// What is there.
     ///

@@ -22,7 +22,7 @@ record UpgradeMessage(String refused, List<byte[]> statements, byte[] succession
     static final String PROTOCOL = MembershipProof.UPGRADE_PROTOCOL;
     static final int MAX_REQUEST = 256 << 10;
     static final int MAX_RESPONSE = 32 << 20;
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     static UpgradeMessage refusal(String why) {
         return new UpgradeMessage(why, List.of(), new byte[0], new byte[0], List.of());

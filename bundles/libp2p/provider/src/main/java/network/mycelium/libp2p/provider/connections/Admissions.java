@@ -85,7 +85,9 @@ public final class Admissions {
 
     private void closeUnlessAdmitted(SwarmConnection connection) {
         try {
-            Thread.sleep(manager.settings().handshake());
+            do {
+                Thread.sleep(manager.settings().handshake());
+            } while (all.stream().anyMatch(admission -> admission.needsMoreTime(connection)));
             connection.close();
         } catch (InterruptedException e) {
             // It is decided.

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.libp2p.Admission;
@@ -205,6 +206,39 @@ class AdmissionTest {
                     .hasMessageContaining("An admission check failed");
             await().until(() -> two.a.limits().get("system").get("connections").used() == 0);
             assertThat(two.a.connections()).isEmpty();
+        }
+    }
+
+    @Test
+    void an_admission_can_keep_a_connection_open_beyond_the_handshake_timeout() throws Exception {
+        var extensions = new CountDownLatch(2);
+        try (var two = new TwoSwarms(
+                new TestSettings().handshake(Duration.ofSeconds(2)).build())) {
+            two.b.admissions().add(new Admission() {
+                @Override
+                public Set<String> protocols() {
+                    return Set.of();
+                }
+
+                @Override
+                public void admit(Connection connection) throws IOException {
+                    try {
+                        extensions.await();
+                    } catch (InterruptedException e) {
+                        throw new IOException(e);
+                    }
+                }
+
+                @Override
+                public boolean needsMoreTime(Connection connection) {
+                    extensions.countDown();
+                    return true;
+                }
+            });
+
+            two.connect();
+
+            await().until(() -> two.b.connection(two.a.id()).isPresent());
         }
     }
 }
