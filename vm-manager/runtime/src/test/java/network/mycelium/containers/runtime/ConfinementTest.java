@@ -83,7 +83,7 @@ class ConfinementTest {
     }
 
     @Test
-    void root_of_a_user_namespace_is_nobody_outside() throws Exception {
+    void a_container_can_be_root_in_a_user_namespace_of_its_own() throws Exception {
         var lab = new Lab(folder);
         try (var runtime = lab.runtime()) {
             Container container = runtime.start(lab.spec("ns", "touch /file; id; sleep 100")
