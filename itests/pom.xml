@@ -131,6 +131,8 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- Nodes mostly wait for each other: two classes at a time use the processors that one leaves idle. -->
           <forkCount>${it.forks}</forkCount>
+          <!-- The longest smoke classes, SharedNodesIT and SharedHostsIT, then start early, and short ones end the run. -->
+          <runOrder>reversealphabetical</runOrder>
           <!-- A framework leaves its URL handlers in its process; the next class may want others. -->
           <reuseForks>false</reuseForks>
           <argLine>-Djava.io.tmpdir=${tests.tmp} ${tests.jvm} -XX:+UseSerialGC -Xmx768m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("consensus")
+@Tag("smoke")
 class CertificateRightsIT {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final int JOB_LOOKUP = 3;

@@ -13,10 +13,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -77,28 +75,6 @@ class ContainersIT {
         if (network != null) {
             network.close();
         }
-    }
-
-    @Test
-    @Order(1)
-    @Tag("smoke")
-    void is_deployed_used_and_scaled_at_one_address() throws Exception {
-        InetSocketAddress server = network.deploy("web", "--image", "nginx", "--replicas", "2", "--port", "80");
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(network.ask(0, server, "/")).contains("Welcome to nginx!"));
-        network.container("scale", "web", "3").ok();
-        await().atMost(SOON).until(() -> network.holders("web").equals(List.of(0, 1, 2)));
-        // As soon as each knows that its own serves.
-        await().atMost(SOON).untilAsserted(() -> {
-            Set<String> seen = new HashSet<>();
-            for (int i = 0; i < 3; i++) {
-                seen.add(network.ask(i, server, "/who"));
-            }
-            assertThat(seen.stream().map(host -> host.split(" ")[0]))
-                    .as("each node asks its own container first, and each is called as in DNS")
-                    .containsExactlyInAnyOrder("web-1", "web-2", "web-3");
-        });
-        network.undeploy("web");
     }
 
     @Test

@@ -46,16 +46,14 @@ class DirectedNetworkIT {
         network.close();
     }
 
-    @Test
-    @Tag("smoke")
-    void a_directive_given_on_one_node_is_done_by_all_with_bundles_from_each_other() throws Exception {
-        List<NodeProcess> all = network.network(4);
+    /// A scenario of [SharedNodesIT].
+    static void directUpdateAndWithdraw(TestNetwork network, List<NodeProcess> all) throws Exception {
         network.publish(all.get(0), "1.0.0");
         long begin = System.nanoTime();
         direct(all.get(0), "weather");
         awaitVersion(all, "1.0.0");
-        System.out.printf("directive to running on 4 nodes: %.1f s%n", (System.nanoTime() - begin) / 1e9);
-        assertThat(all.get(3).send("component", "why", "weather").ok().out()).contains("network directive");
+        System.out.printf("directive to running on %d nodes: %.1f s%n", all.size(), (System.nanoTime() - begin) / 1e9);
+        assertThat(all.getLast().send("component", "why", "weather").ok().out()).contains("network directive");
 
         network.publish(all.get(0), "2.0.0");
         direct(all.get(0), "weather@2.0.0");
@@ -64,8 +62,8 @@ class DirectedNetworkIT {
         // By the others' next beats.
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(
-                                all.get(2).send("network", "status").ok().out())
-                        .contains("2.0.0", "founder", "node1", "node2", "node3"));
+                                all.get(1).send("network", "status").ok().out())
+                        .contains("2.0.0", "founder", "node1", "node2"));
 
         direct(all.get(0), "weather", "--on", "none");
         awaitVersion(all);

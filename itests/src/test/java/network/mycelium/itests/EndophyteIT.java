@@ -58,7 +58,7 @@ class EndophyteIT {
     static void deployed() throws Exception {
         begun = Instant.now();
         network = new ContainerNetwork(temp, 3);
-        direct(network.nodes.getFirst(), "spores", "--set", "grace.seconds=4");
+        direct(network.nodes.getFirst(), "spores");
         network.push("guest");
         // The guest checks each of these pages twice a second, and changes a quarter of them.
         Path file = Files.writeString(temp.resolve("machine.json"), """

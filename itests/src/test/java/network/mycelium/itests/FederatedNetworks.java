@@ -117,10 +117,14 @@ final class FederatedNetworks implements AutoCloseable {
 
     /// Waits until a member of `bob` serves an import, and returns its address.
     static String imported(Member member, String service) {
-        String name = service + ".default.svc.acme.internal";
+        return imported(member.node(), service + ".default.svc.acme.internal");
+    }
+
+    /// @param name the import's whole DNS name
+    static String imported(NodeProcess node, String name) {
         return await().atMost(TestNetwork.SOON)
                 .until(
-                        () -> rows(member.node(), "federation", "services").stream()
+                        () -> rows(node, "federation", "services").stream()
                                 .filter(row -> row.getString("name").equals(name) && row.getBoolean("ready"))
                                 .map(row -> row.getString("address"))
                                 .findFirst()

@@ -44,18 +44,24 @@ class InformationIT {
         sender = all.get(0);
         follower = all.get(1);
         bystander = all.get(2);
+        link(all);
+    }
+
+    /// Loads the mesh on three nodes, of which the second follows the interest `vision`.
+    private static void link(List<NodeProcess> all) throws Exception {
         TestNetwork.boot(all.stream()
                 .<Callable<NodeProcess>>map(node -> () -> {
                     node.send("component", "load", "mesh").ok();
                     return node;
                 })
                 .toList());
-        follower.send("info", "follow", "vision").ok();
+        all.get(1).send("info", "follow", "vision").ok();
         for (NodeProcess node : all) {
             await().atMost(SOON).until(() -> json(node, "topology", "status").getInt("network_size") == 3);
         }
         await().atMost(SOON)
-                .until(() -> !sender.send("info", "publish", "probe", "{}", "--interest", "vision")
+                .until(() -> !all.getFirst()
+                        .send("info", "publish", "probe", "{}", "--interest", "vision")
                         .ok()
                         .out()
                         .contains("No"));
@@ -75,9 +81,12 @@ class InformationIT {
         await().atMost(SOON).until(() -> node.send("info", "get", id).exit() == 0);
     }
 
-    @Test
-    @Tag("smoke")
-    void a_discovery_reaches_the_interested_node_and_no_other() throws Exception {
+    /// A scenario of [SharedNodesIT].
+    static void sendToTheInterestedNode(List<NodeProcess> all, Path temp) throws Exception {
+        link(all);
+        NodeProcess sender = all.get(0);
+        NodeProcess follower = all.get(1);
+        NodeProcess bystander = all.get(2);
         String payload = "{\"pattern_name\": \"edges\", \"confidence\": 0.94}";
         Path file = Files.writeString(temp.resolve("finding.json"), "\uFEFF" + payload + "\r\n");
         JSONObject sent =

@@ -32,11 +32,11 @@ import org.junit.jupiter.api.io.TempDir;
 class IpfsIT {
     private static final long MAY_STAY = 5 << 20;
     private static final int LARGE = 3 << 20;
+    private static final Random RANDOM = new Random(Seeds.seed("files"));
 
     @TempDir
     Path temp;
 
-    private final Random random = new Random(Seeds.seed("files"));
     private TestNetwork network;
 
     @BeforeEach
@@ -49,21 +49,20 @@ class IpfsIT {
         network.close();
     }
 
-    private Path folder(String name) throws IOException {
+    private static Path folder(Path temp, String name) throws IOException {
         Path folder = Files.createDirectories(temp.resolve(name).resolve("inner"));
         for (String file : List.of("../empty", "../large", "small", "umlaut ä")) {
             byte[] bytes =
-                    new byte[file.endsWith("large") ? LARGE : file.endsWith("empty") ? 0 : random.nextInt(9_999)];
-            random.nextBytes(bytes);
+                    new byte[file.endsWith("large") ? LARGE : file.endsWith("empty") ? 0 : RANDOM.nextInt(9_999)];
+            RANDOM.nextBytes(bytes);
             Files.write(folder.resolve(file), bytes);
         }
         return folder.getParent();
     }
 
     /// Loaded on all nodes by a directive.
-    private static void load(List<NodeProcess> all, String... settings) throws IOException {
-        // Who is asked for content may stand still for a while.
-        List<String> words = new ArrayList<>(List.of("ipfs", "--set", "patience.seconds=120"));
+    static void load(List<NodeProcess> all, String... settings) throws IOException {
+        List<String> words = new ArrayList<>(List.of("ipfs"));
         words.addAll(List.of(settings));
         direct(all.getFirst(), words.toArray(String[]::new));
         for (NodeProcess node : all) {
@@ -75,8 +74,8 @@ class IpfsIT {
         return rows(node, "ipfs", "add", folder.toString()).getFirst().getString("cid");
     }
 
-    private void assertReads(NodeProcess node, String cid, Path original) throws IOException {
-        Path copy = temp.resolve("copy-" + random.nextLong());
+    private static void assertReads(NodeProcess node, String cid, Path original) throws IOException {
+        Path copy = original.resolveSibling("copy-" + RANDOM.nextLong());
         node.send("ipfs", "get", cid, copy.toString()).ok();
         try (Stream<Path> files = Files.walk(original)) {
             for (Path file : files.toList()) {
@@ -89,14 +88,13 @@ class IpfsIT {
         }
     }
 
-    @Test
-    @Tag("smoke")
-    void a_folder_that_one_node_added_is_read_on_another() throws Exception {
-        List<NodeProcess> all = network.network(2);
-        load(all);
-        Path folder = folder("photos");
-
-        assertReads(all.getLast(), add(all.getFirst(), folder), folder);
+    /// A scenario of [SharedNodesIT] and [RelayedHomesIT]: one node reads a directory that another has added.
+    ///
+    /// @return the size of its largest file
+    static int addAndReadElsewhere(NodeProcess owner, NodeProcess reader, Path temp) throws IOException {
+        Path folder = folder(temp, "photos");
+        assertReads(reader, add(owner, folder), folder);
+        return LARGE;
     }
 
     @Test
@@ -115,7 +113,7 @@ class IpfsIT {
         }
         long before = JvmContent.heap(last);
         load(all);
-        Path folder = folder("photos");
+        Path folder = folder(temp, "photos");
         String cid = add(founder, folder);
         assertReads(last, cid, folder);
         assertThat(add(last, folder)).isEqualTo(cid);
@@ -132,7 +130,7 @@ class IpfsIT {
                 .untilAsserted(() -> assertThat(JvmContent.heap(last) - before).isLessThan(MAY_STAY));
 
         // What it kept is there when it comes back, and who asks for it meanwhile waits.
-        direct(founder, "ipfs", "--set", "patience.seconds=120");
+        direct(founder, "ipfs");
         assertThat(rows(founder, "ipfs", "pin", "ls"))
                 .anyMatch(row -> row.getString("cid").equals(cid));
         load(all);
@@ -161,16 +159,16 @@ class IpfsIT {
         load(all);
         Map<String, Path> files = new LinkedHashMap<>();
         for (int i = 0; i < 5; i++) {
-            Path folder = folder("folder" + i);
+            Path folder = folder(temp, "folder" + i);
             String cid = add(all.get(i), folder);
             all.get((i + 1) % 5).send("ipfs", "pin", "add", cid).ok();
             files.put(cid, folder);
         }
-        NodeProcess lost = all.remove(1 + random.nextInt(4));
+        NodeProcess lost = all.remove(1 + RANDOM.nextInt(4));
         lost.kill();
         delete(lost.home.resolve("data"));
         for (Map.Entry<String, Path> one : files.entrySet()) {
-            assertReads(all.get(random.nextInt(4)), one.getKey(), one.getValue());
+            assertReads(all.get(RANDOM.nextInt(4)), one.getKey(), one.getValue());
         }
     }
 

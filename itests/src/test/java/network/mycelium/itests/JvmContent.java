@@ -55,6 +55,9 @@ final class JvmContent {
         Instant inspection = Instant.now().plus(BEFORE_INSPECTION);
         await().alias("%s stays on %s".formatted(word, node.home.getFileName()))
                 .atMost(SOON)
+                // Each poll starts three JVMs.
+                .pollDelay(Duration.ofSeconds(1))
+                .pollInterval(Duration.ofSeconds(3))
                 .untilAsserted(() -> {
                     // Classes go with a full collection.
                     heap(node);

@@ -63,26 +63,21 @@ class MarketIT {
         return node.send("node", "resources", "--reserved").ok().out();
     }
 
-    @Test
-    @Tag("smoke")
-    void a_member_gets_shared_capacity_and_the_owner_takes_it_back() throws Exception {
-        try (var network = new TestNetwork(temp)) {
-            List<NodeProcess> all = network.network(2);
-            NodeProcess owner = all.getFirst();
-            NodeProcess user = all.getLast();
-            load(all);
-            assertThat(market(owner, "share --cpus 1 --memory 64")).startsWith("Shared: 1 CPU, 64 MiB.");
-            String id =
-                    json(user, "request --cpus 1 --memory 32 --for 2h --wait").getString("id");
-            assertThat(reservations(owner)).contains("market grant");
-            assertThat(market(user, "check-round")).contains("gives the same result");
+    /// A scenario of [SharedNodesIT].
+    static void shareCapacityAndTakeItBack(List<NodeProcess> all) throws Exception {
+        NodeProcess owner = all.getFirst();
+        NodeProcess user = all.getLast();
+        load(all);
+        assertThat(market(owner, "share --cpus 1 --memory 64")).startsWith("Shared: 1 CPU, 64 MiB.");
+        String id = json(user, "request --cpus 1 --memory 32 --for 2h --wait").getString("id");
+        assertThat(reservations(owner)).contains("market grant");
+        assertThat(market(user, "check-round")).contains("gives the same result");
 
-            market(owner, "pause");
-            assertThat(reservations(owner)).doesNotContain("market grant");
-            await().untilAsserted(() -> assertThat(market(user, "why " + id)).contains("1 is paused"));
-            market(owner, "resume");
-            awaitProvider(user, id, "founder");
-        }
+        market(owner, "pause");
+        assertThat(reservations(owner)).doesNotContain("market grant");
+        await().untilAsserted(() -> assertThat(market(user, "why " + id)).contains("1 is paused"));
+        market(owner, "resume");
+        awaitProvider(user, id, "founder");
     }
 
     @Test

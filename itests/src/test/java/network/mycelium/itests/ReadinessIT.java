@@ -63,37 +63,33 @@ class ReadinessIT {
         return answer.out() + answer.err();
     }
 
-    @Test
-    @Tag("smoke")
-    void a_version_that_throws_in_activate_stops_at_the_canary() throws Exception {
-        try (var network = new TestNetwork(temp)) {
-            List<NodeProcess> all = network.network(2);
-            NodeProcess founder = all.getFirst();
-            network.publish(founder, weather("1.0.0", "blue"));
-            network.publish(founder, weather("1.1.0", "bad"));
-            TestNetwork.direct(founder, "weather@1.0.0", "--set", "shade=dark");
-            TestNetwork.awaitVersion(all, "1.0.0");
-            assertThat(all.getLast().send("node", "config").ok().out()).contains("shade=dark");
+    /// A scenario of [SharedNodesIT].
+    static void stopABrokenVersionAtTheCanary(TestNetwork network, List<NodeProcess> all) throws Exception {
+        NodeProcess founder = all.getFirst();
+        network.publish(founder, weather("3.0.0", "blue"));
+        network.publish(founder, weather("3.1.0", "bad"));
+        TestNetwork.direct(founder, "weather@3.0.0", "--set", "shade=dark");
+        TestNetwork.awaitVersion(all, "3.0.0");
+        assertThat(all.getLast().send("node", "config").ok().out()).contains("shade=dark");
 
-            TestNetwork.direct(
-                    founder, "weather@1.1.0", "--from", "1.0.0", "--canaries", "1", "--window", "8", "--failures", "0");
-            for (NodeProcess node : all) {
-                await().atMost(SOON)
-                        .untilAsserted(() -> assertThat(node.send("network", "status")
-                                        .ok()
-                                        .out()
-                                        .lines()
-                                        .filter(line -> line.startsWith("weather")))
-                                .hasSize(2)
-                                .allSatisfy(line -> assertThat(line).contains(" 1.0.0 ", EXCEPTION)));
-            }
-            TestNetwork.awaitVersion(all, "1.0.0");
-            long tried = 0;
-            for (NodeProcess node : all) {
-                tried += node.send("component", "diag", "weather").ok().out().contains(EXCEPTION) ? 1 : 0;
-            }
-            assertThat(tried).as("nodes that tried 1.1.0").isEqualTo(1);
+        TestNetwork.direct(
+                founder, "weather@3.1.0", "--from", "3.0.0", "--canaries", "1", "--window", "8", "--failures", "0");
+        for (NodeProcess node : all) {
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(node.send("network", "status")
+                                    .ok()
+                                    .out()
+                                    .lines()
+                                    .filter(line -> line.startsWith("weather")))
+                            .hasSize(all.size())
+                            .allSatisfy(line -> assertThat(line).contains(" 3.0.0 ", EXCEPTION)));
         }
+        TestNetwork.awaitVersion(all, "3.0.0");
+        long tried = 0;
+        for (NodeProcess node : all) {
+            tried += node.send("component", "diag", "weather").ok().out().contains(EXCEPTION) ? 1 : 0;
+        }
+        assertThat(tried).as("nodes that tried 3.1.0").isEqualTo(1);
     }
 
     @Test

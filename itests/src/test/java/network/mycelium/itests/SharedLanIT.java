@@ -29,8 +29,6 @@ class SharedLanIT {
     @TempDir
     Path temp;
 
-    private static final String MDNS = "network.mycelium.libp2p.mdns";
-
     private NodeProcess boot(TwoSites lan, TestNetwork network, int host) throws Exception {
         return network.add(NodeProcess.startBy(lan.on(host), temp.resolve("host" + host)));
     }
@@ -58,7 +56,6 @@ class SharedLanIT {
                 members.add(network.join(founder, boot(lan, network, host + 1), "member"));
             }
             for (NodeProcess node : members) {
-                node.send("node", "config", MDNS, "interval.seconds=1").ok();
                 node.send("component", "load", "mdns").ok();
             }
             // Those who joined forget where the others are, and come back at another port.

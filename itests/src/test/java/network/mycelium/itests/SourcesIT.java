@@ -29,7 +29,7 @@ class SourcesIT {
     }
 
     /// Writes what it gets from each library into the file `shop` of the node's home.
-    private Path shop() throws Exception {
+    private static Path shop(Path temp) throws Exception {
         return TestBundle.named("test.shop", "1.0.0")
                 .component("shop")
                 .add("Import-Package", "com.fasterxml.jackson.databind,com.zaxxer.hikari,org.apache.commons.text")
@@ -52,45 +52,39 @@ class SourcesIT {
                 .write(temp);
     }
 
-    @Test
-    @Tag("smoke")
-    void an_operator_imports_an_application_with_its_libraries_and_the_component_leaves_nothing() throws Exception {
-        try (var network = new TestNetwork(temp)) {
-            List<NodeProcess> all = network.network(2);
-            NodeProcess operator = all.getFirst();
-            NodeProcess.Answer refused = operator.send("network", "import", "mvn:commons-io/commons-io/1.3.2");
-            assertThat(refused.exit()).isEqualTo(78);
-            assertThat(refused.err()).contains("requires the component maven", "--yes");
+    /// A scenario of [SharedNodesIT].
+    static void importAnApplication(List<NodeProcess> all, Path temp) throws Exception {
+        NodeProcess operator = all.getFirst();
+        NodeProcess.Answer refused = operator.send("network", "import", "mvn:commons-io/commons-io/1.3.2");
+        assertThat(refused.exit()).isEqualTo(78);
+        assertThat(refused.err()).contains("requires the component maven", "--yes");
 
-            operator.send(
-                            "network",
-                            "import",
-                            shop().toString(),
-                            "mvn:com.fasterxml.jackson.core/jackson-databind/2.18.2",
-                            "com.zaxxer:HikariCP:6.2.1",
-                            "mvn:ch.qos.logback/logback-classic/1.5.16",
-                            "mvn:org.apache.commons/commons-text/1.13.0",
-                            "mvn:com.google.guava/guava/33.4.0-jre",
-                            "mvn:commons-io/commons-io/1.3.2",
-                            "--yes")
-                    .ok();
-            operator.send("network", "direct", "shop").ok();
-            for (NodeProcess node : all) {
-                awaitFile(node, "shop", "[1] Shop false ch.qos.logback.classic.LoggerContext NullReader");
-            }
-
-            assertThat(operator.metric("mycelium_maven_conversions_total")).isEqualTo(1);
-            assertThat(operator.send("node", "health").out()).contains("local repository");
-            assertThat(operator.send("component", "info", "maven", "--page")
-                            .ok()
-                            .out())
-                    .contains("maven settings");
-            assertThat(rows(operator, "maven", "dependencies", "org.apache.commons:commons-text:1.13.0"))
-                    .extracting(row -> row.getString("bundle"))
-                    .containsExactly("org.apache.commons.text", "org.apache.commons.lang3");
-            operator.send("component", "unload", "maven").ok();
-            JvmContent.awaitGone(operator, "org.eclipse.aether");
+        operator.send(
+                        "network",
+                        "import",
+                        shop(temp).toString(),
+                        "mvn:com.fasterxml.jackson.core/jackson-databind/2.18.2",
+                        "com.zaxxer:HikariCP:6.2.1",
+                        "mvn:ch.qos.logback/logback-classic/1.5.16",
+                        "mvn:org.apache.commons/commons-text/1.13.0",
+                        "mvn:com.google.guava/guava/33.4.0-jre",
+                        "mvn:commons-io/commons-io/1.3.2",
+                        "--yes")
+                .ok();
+        operator.send("network", "direct", "shop").ok();
+        for (NodeProcess node : all) {
+            awaitFile(node, "shop", "[1] Shop false ch.qos.logback.classic.LoggerContext NullReader");
         }
+
+        assertThat(operator.metric("mycelium_maven_conversions_total")).isEqualTo(1);
+        assertThat(operator.send("node", "health").out()).contains("local repository");
+        assertThat(operator.send("component", "info", "maven", "--page").ok().out())
+                .contains("maven settings");
+        assertThat(rows(operator, "maven", "dependencies", "org.apache.commons:commons-text:1.13.0"))
+                .extracting(row -> row.getString("bundle"))
+                .containsExactly("org.apache.commons.text", "org.apache.commons.lang3");
+        operator.send("component", "unload", "maven").ok();
+        JvmContent.awaitGone(operator, "org.eclipse.aether");
     }
 
     @Test

@@ -109,21 +109,17 @@ class SporeGroupIT {
         return running;
     }
 
-    @Test
-    @Tag("smoke")
-    void a_value_that_was_written_outlives_the_leader() throws Exception {
-        try (var network = new TestNetwork(temp)) {
-            List<NodeProcess> all = network.network(3);
-            NodeProcess founder = all.getFirst();
-            direct(founder, "spores");
-            TestNetwork.awaitVoters(founder, 3);
-            founder.send("spore", "put", "test/key", "kept").ok();
+    /// A scenario of [SharedNodesIT].
+    static void writeAndKillTheLeader(List<NodeProcess> all) throws Exception {
+        NodeProcess founder = all.getFirst();
+        direct(founder, "spores");
+        TestNetwork.awaitVoters(founder, 3);
+        founder.send("spore", "put", "test/key", "kept").ok();
 
-            NodeProcess leader = awaitLeader(all, 3);
-            leader.kill();
+        NodeProcess leader = awaitLeader(all, 3);
+        leader.kill();
 
-            all.stream().filter(node -> node != leader).forEach(node -> awaitValue(node, "kept"));
-        }
+        all.stream().filter(node -> node != leader).forEach(node -> awaitValue(node, "kept"));
     }
 
     @Test

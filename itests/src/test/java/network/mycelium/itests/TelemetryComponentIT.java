@@ -37,34 +37,29 @@ class TelemetryComponentIT {
                         assertThat(query(node, expression).getInt("total")).isEqualTo(count));
     }
 
-    @Test
-    @Tag("smoke")
-    void it_is_directed_answers_for_all_members_is_updated_and_leaves_nothing() throws Exception {
-        try (var network = network()) {
-            List<NodeProcess> all = network.network(2);
-            NodeProcess founder = all.getFirst();
-            TestNetwork.direct(founder, "telemetry");
-            all.forEach(node -> TestNetwork.awaitActive(node, "telemetry"));
-            awaitSeries(founder, "sum by (node) (rate(node_cpu_seconds_total[1m])) > 0", 2);
-            assertThat(founder.send("node", "health").out()).contains("series", "collection");
-            String earlier = "node_load1 @ " + (System.currentTimeMillis() / 1000);
+    /// A scenario of [SharedNodesIT].
+    static void directUpdateAndRemove(TestNetwork network, List<NodeProcess> all, Path temp) throws Exception {
+        NodeProcess founder = all.getFirst();
+        TestNetwork.direct(founder, "telemetry");
+        all.forEach(node -> TestNetwork.awaitActive(node, "telemetry"));
+        awaitSeries(founder, "sum by (node) (rate(node_cpu_seconds_total[1m])) > 0", 2);
+        assertThat(founder.send("node", "health").out()).contains("series", "collection");
+        String earlier = "node_load1 @ " + (System.currentTimeMillis() / 1000);
 
-            network.publish(founder, BuiltComponents.withVersion("telemetry", "0.1.1", temp));
-            TestNetwork.direct(founder, "telemetry@0.1.1");
-            for (NodeProcess node : all) {
-                await().untilAsserted(() -> assertThat(TestNetwork.rows(node, "component", "list"))
-                        .filteredOn(row -> row.getString("name").equals("telemetry"))
-                        .extracting(row -> row.getString("version") + " " + row.getString("state"))
-                        .containsExactly("0.1.1 ACTIVE"));
-            }
-            awaitSeries(founder, earlier, 2);
+        network.publish(founder, BuiltComponents.withVersion("telemetry", "0.1.1", temp));
+        TestNetwork.direct(founder, "telemetry@0.1.1");
+        for (NodeProcess node : all) {
+            await().untilAsserted(() -> assertThat(TestNetwork.rows(node, "component", "list"))
+                    .filteredOn(row -> row.getString("name").equals("telemetry"))
+                    .extracting(row -> row.getString("version") + " " + row.getString("state"))
+                    .containsExactly("0.1.1 ACTIVE"));
+        }
+        awaitSeries(founder, earlier, 2);
 
-            founder.send("network", "undirect", "telemetry").ok();
-            for (NodeProcess node : all) {
-                JvmContent.awaitGone(node, "mycelium.telemetry");
-                assertThat(node.send("node", "resources", "--reserved").ok().out())
-                        .doesNotContain("telemetry");
-            }
+        founder.send("network", "undirect", "telemetry").ok();
+        for (NodeProcess node : all) {
+            JvmContent.awaitGone(node, "mycelium.telemetry");
+            assertThat(node.send("node", "resources", "--reserved").ok().out()).doesNotContain("telemetry");
         }
     }
 

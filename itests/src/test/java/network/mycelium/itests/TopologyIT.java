@@ -50,33 +50,29 @@ class TopologyIT {
         }
     }
 
-    @Test
-    @Tag("smoke")
-    void directed_nodes_link_and_show_their_map() throws Exception {
-        try (var network = new TestNetwork(temp)) {
-            List<NodeProcess> all = network.network(2);
-            NodeProcess founder = all.getFirst();
-            direct(founder, "mesh");
-            awaitMap(all, 1);
+    /// A scenario of [SharedNodesIT].
+    static void linkAndShowTheirMap(List<NodeProcess> all) throws Exception {
+        NodeProcess founder = all.getFirst();
+        direct(founder, "mesh");
+        awaitMap(all, 1);
 
-            JSONObject status = json(founder, "status");
-            assertThat(status.keySet()).containsExactlyInAnyOrderElementsOf(STATUS);
-            assertThat(status.getString("local_node_id")).isEqualTo(TestNetwork.peer(founder));
-            assertThat(status.getInt("active_connections")).isOne();
-            assertThat(status.getDouble("connection_health_avg")).isPositive();
-            assertThat(topology(founder, "health").ok().out())
-                    .contains("redundancy 0.00: one link joins the only two members", "third member");
-            assertThat(rows(founder, "topology", "paths", "node1").getFirst().getJSONArray("path"))
-                    .containsExactly("founder", "node1");
+        JSONObject status = json(founder, "status");
+        assertThat(status.keySet()).containsExactlyInAnyOrderElementsOf(STATUS);
+        assertThat(status.getString("local_node_id")).isEqualTo(TestNetwork.peer(founder));
+        assertThat(status.getInt("active_connections")).isOne();
+        assertThat(status.getDouble("connection_health_avg")).isPositive();
+        assertThat(topology(founder, "health").ok().out())
+                .contains("redundancy 0.00: one link joins the only two members", "third member");
+        assertThat(rows(founder, "topology", "paths", "node1").getFirst().getJSONArray("path"))
+                .containsExactly("founder", "node1");
 
-            all.getLast()
-                    .send("node", "config", PID, "type=edge_sensor", "region=eu", "interests=vision")
-                    .ok();
-            await().untilAsserted(() -> assertThat(
-                            topology(founder, "card node1").ok().out())
-                    .contains("edge_sensor", "eu", "vision", "sensing"));
-            assertThat(json(founder, "card node1").getDouble("cpu_cores")).isPositive();
-        }
+        all.getLast()
+                .send("node", "config", PID, "type=edge_sensor", "region=eu", "interests=vision")
+                .ok();
+        await().untilAsserted(
+                        () -> assertThat(topology(founder, "card node1").ok().out())
+                                .contains("edge_sensor", "eu", "vision", "sensing"));
+        assertThat(json(founder, "card node1").getDouble("cpu_cores")).isPositive();
     }
 
     @Test
