@@ -238,11 +238,11 @@ public final class Transfer implements AutoCloseable {
     }
 
     /// Whether a source is sending, and another would gain little by sending the same.
-    private boolean keepsUp(Object source, Object other, long now) {
-        Flow flow = flows.get(source);
+    private boolean keepsUp(Object sender, Object idle, long now) {
+        Flow flow = flows.get(sender);
         return flow != null
                 && now - flow.at < STALLED * hurryNanos
-                && flows.getOrDefault(other, flow).bytes <= MUCH_FASTER * flow.bytes
+                && flows.getOrDefault(idle, flow).bytes <= MUCH_FASTER * flow.bytes
                 && flow.bytes >= (now - began) / NANOS_PER_BYTE;
     }
 

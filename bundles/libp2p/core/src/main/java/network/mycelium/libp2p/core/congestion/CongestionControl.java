@@ -22,7 +22,7 @@ public final class CongestionControl {
     private record Probe(int id, long sentAt, DelayWindow.Mark normal, DelayWindow.Mark bulk) {}
 
     private final DelayWindow normal = new DelayWindow(TimeUnit.MILLISECONDS.toNanos(200), 48 << 10);
-    private final DelayWindow bulk = new DelayWindow(TimeUnit.MILLISECONDS.toNanos(60), 16 << 10);
+    private final DelayWindow bulk = new DelayWindow(TimeUnit.MILLISECONDS.toNanos(45), 16 << 10);
     private final BaseDelay base = new BaseDelay();
     private final Deque<Probe> probes = new ArrayDeque<>(1);
 

@@ -91,7 +91,7 @@ class CongestionControlTest {
         var control = new CongestionControl();
         int first = control.allowance(BULK, 0);
         for (int i = 1; i < 10_000; i++) {
-            long now = i * 100 * MILLISECOND;
+            long now = i * 100L * MILLISECOND;
             if (control.sent(BULK, 100, now)) {
                 control.probed(i, now);
                 control.answered(i, now + 5 * MILLISECOND);
