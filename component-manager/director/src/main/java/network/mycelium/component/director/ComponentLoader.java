@@ -83,7 +83,7 @@ final class ComponentLoader {
 
     /// Hands over what has failed since the last call, on the caller's thread.
     void takeFailures(Reconciler.Failed listener) {
-        for (Assignment tried : failures.keySet()) {
+        for (Assignment tried : List.copyOf(failures.keySet())) {
             listener.failed(tried, failures.remove(tried));
         }
     }
