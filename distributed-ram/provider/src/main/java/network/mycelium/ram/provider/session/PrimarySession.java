@@ -123,7 +123,10 @@ public final class PrimarySession implements Side, Replica, Sending.Listener, Pa
     @Override
     public void committed(long mark) {
         guest.output().release(mark);
-        state = "protected";
+        // An acknowledgement can arrive after the session has ended.
+        if (!isOver) {
+            state = "protected";
+        }
     }
 
     /// The session cannot continue: the guest is gone, or cannot be paused.
