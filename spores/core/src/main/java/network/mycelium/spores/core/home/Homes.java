@@ -29,7 +29,7 @@ public final class Homes {
     /// For one question.
     public static final int TRIES = 3;
     /// For one try.
-    public static final long TIMEOUT = 1_000;
+    public static final long TIMEOUT = 3_000;
 
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(64));
     private static final long FORGIVEN = 30_000;

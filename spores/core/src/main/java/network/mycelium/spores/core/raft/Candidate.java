@@ -12,21 +12,21 @@ final class Candidate implements Role {
     private final boolean pre;
     private final boolean transfer;
     private final Map<String, Boolean> votes = new HashMap<>();
-    private final long deadline;
+    private long deadline;
+    private boolean asked;
 
     Candidate(Replica replica, boolean pre, boolean transfer) {
         this.replica = replica;
         this.pre = pre;
         this.transfer = transfer;
-        this.deadline = replica.electionDeadline();
+        this.deadline = replica.retryDeadline();
         if (!pre) {
             replica.ballot(replica.term() + 1, replica.self);
         }
     }
 
     /// Asks. A vote waits until term, own vote and log are on the disk: after a crash this node must not get votes for
-    /// a
-    /// log that it lost.
+    /// a log that it lost.
     void begin() {
         if (pre) {
             ask();
@@ -39,6 +39,8 @@ final class Candidate implements Role {
         if (replica.role() != this) {
             return;
         }
+        asked = true;
+        deadline = replica.retryDeadline();
         var request = new VoteRequest(
                 replica.term() + (pre ? 1 : 0), replica.log.last(), replica.log.lastTerm(), pre, transfer);
         for (String member : replica.configuration().members()) {
@@ -76,8 +78,26 @@ final class Candidate implements Role {
 
     @Override
     public void tick() {
-        if (replica.now() >= deadline) {
-            replica.stand(true, false);
+        if (replica.now() < deadline) {
+            return;
+        }
+        if (!asked) {
+            // Another term would only wait for the same slow disk.
+            deadline = replica.retryDeadline();
+            return;
+        }
+        // A pre-vote also fails where there is no majority, and a longer wait would only delay the recovery.
+        if (!pre) {
+            replica.timeout.failed();
+        }
+        replica.stand(true, false);
+    }
+
+    /// Two pre-votes at the same time would both succeed, and then split the vote. So this one yields.
+    @Override
+    public void preVoteGranted() {
+        if (pre) {
+            replica.follow(replica.term(), "");
         }
     }
 

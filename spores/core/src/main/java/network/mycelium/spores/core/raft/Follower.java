@@ -15,6 +15,8 @@ final class Follower implements Role {
     private final Replica replica;
     private final String leader;
     private long deadline;
+    /// Whether a pause of this node may still extend the present silence.
+    private boolean mayExtend;
     private SnapshotAssembly assembly;
 
     Follower(Replica replica, String leader) {
@@ -24,7 +26,8 @@ final class Follower implements Role {
     }
 
     private void restartTimer() {
-        deadline = replica.electionDeadline();
+        deadline = leader.isEmpty() ? replica.retryDeadline() : replica.electionDeadline();
+        mayExtend = true;
     }
 
     @Override
@@ -42,7 +45,13 @@ final class Follower implements Role {
         if (replica.now() < deadline) {
             return;
         }
-        if (replica.mayStand()) {
+        if (mayExtend
+                && !leader.isEmpty()
+                && replica.now() - deadline > replica.config.heartbeat().toMillis()) {
+            // This node was paused, so the leader's messages may be waiting to be read.
+            restartTimer();
+            mayExtend = false;
+        } else if (replica.mayStand()) {
             replica.stand(true, false);
         } else if (leader.isEmpty()) {
             restartTimer();
@@ -57,6 +66,7 @@ final class Follower implements Role {
         if (member.equals(leader)) {
             replica.leaderLost();
             deadline = replica.soon();
+            mayExtend = false;
         }
     }
 
@@ -69,6 +79,7 @@ final class Follower implements Role {
     public void receive(String from, Message message) {
         switch (message) {
             case Heartbeat heartbeat -> {
+                replica.timeout.adopt(heartbeat.timeout());
                 hear();
                 heartbeat(from, heartbeat);
             }
@@ -102,15 +113,9 @@ final class Follower implements Role {
         replica.leaderCommitted(Math.max(heartbeat.commit(), heartbeat.leaderCommit()));
         if (heartbeat.round() > 0) {
             long next = replica.log.last() + 1;
-            answer(from, new HeartbeatResponse(replica.term(), heartbeat.round(), next, replica.log.lastTerm()));
-        }
-    }
-
-    private void answer(String from, HeartbeatResponse response) {
-        if (replica.journal.votesSynced()) {
-            replica.output.send(from, response);
-        } else {
-            replica.journal.whenSynced(() -> replica.output.send(from, response));
+            // It only says that this node has voted in no later term, which no crash can undo. So it needs no sync.
+            replica.output.send(
+                    from, new HeartbeatResponse(replica.term(), heartbeat.round(), next, replica.log.lastTerm()));
         }
     }
 

@@ -11,6 +11,7 @@ import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.raft.message.Message;
 import network.mycelium.spores.core.raft.message.Message.AppendResponse;
 import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.Removed;
 import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
 import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
 
@@ -55,7 +56,14 @@ final class Leader implements Role {
 
     @Override
     public void tick() {
-        if (replica.now() >= majorityHeard + replica.electionMillis() && !confirm()) {
+        // Responses could not be read while this node was paused.
+        long pause = replica.now() - nextHeartbeat;
+        if (pause > replica.config.heartbeat().toMillis()) {
+            replica.timeout.delayed(pause, replica.now());
+            majorityHeard = Math.min(majorityHeard + pause, replica.now());
+        }
+        // Stepping down protects no data, so it waits as long as the last follower does.
+        if (replica.now() >= majorityHeard + 2 * replica.electionMillis() && !confirm()) {
             replica.follow(replica.term(), "");
             return;
         }
@@ -78,7 +86,7 @@ final class Leader implements Role {
     private boolean confirm() {
         long before = reads.confirmedSent();
         long round = replication.round(reads.round());
-        reads.confirm(round);
+        reads.confirm(round).ifPresent(sent -> replica.timeout.delayed(replica.now() - sent, replica.now()));
         if (reads.confirmedSent() > before || round == reads.round()) {
             majorityHeard = replica.now();
             return true;
@@ -103,6 +111,11 @@ final class Leader implements Role {
             case SnapshotResponse response -> replication.receive(from, response);
             default -> {}
         }
+    }
+
+    @Override
+    public void lost(String member) {
+        replication.lost(member);
     }
 
     @Override
@@ -195,6 +208,15 @@ final class Leader implements Role {
             return new Accepted(entry.index(), entry.term());
         } catch (Configuration.ChangeException e) {
             return new Refused(Reason.INVALID, e.getMessage());
+        }
+    }
+
+    /// Says nothing while a change is uncommitted, because a later leader may undo it.
+    void notifyRemoved(String node) {
+        if (replica.commit() >= firstIndex
+                && replica.memberships.latestIndex() <= replica.commit()
+                && !replica.configuration().members().contains(node)) {
+            replica.output.send(node, new Removed(replica.term(), replica.commit()));
         }
     }
 

@@ -42,6 +42,8 @@ final class Progress {
 
     /// Whether it responds without its log position, as earlier versions do.
     boolean outdated;
+    /// Until then the last probe or snapshot chunk may still be in transit, although heartbeats have overtaken it.
+    long inTransitUntil;
 
     /// @param next of the entry to be tried first
     Progress(long next) {

@@ -15,6 +15,7 @@ import network.mycelium.spores.core.raft.message.Message;
 import network.mycelium.spores.core.raft.message.Message.Append;
 import network.mycelium.spores.core.raft.message.Message.Heartbeat;
 import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.Removed;
 import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.message.Message.VoteRequest;
 import network.mycelium.spores.core.raft.message.Message.VoteResponse;
@@ -59,6 +60,9 @@ public final class Raft {
 
         /// A follower has lost entries that it acknowledged. The leader sends them again by itself.
         default void rolledBack(String member, long acknowledged, long last) {}
+
+        /// A committed configuration lacks this node, although the one in its log has it.
+        default void removed() {}
     }
 
     /// @param leads whether this node does
@@ -96,6 +100,7 @@ public final class Raft {
     /// costs nothing but some messages.
     public void lost(String member, long now) {
         replica.now(now);
+        replica.timeout.lost(member);
         replica.role().lost(member);
     }
 
@@ -108,7 +113,7 @@ public final class Raft {
     /// Ends a turn: what came of its events is written and sent.
     public void flush() {
         replica.role().flush();
-        replica.journal.flush();
+        replica.flush();
     }
 
     public void receive(String from, Message message, long now) {
@@ -116,7 +121,14 @@ public final class Raft {
         if (isOutOfReach(message.term())) {
             return;
         }
-        if (message.term() < replica.term()) {
+        if (message instanceof Heartbeat heartbeat && heartbeat.round() > 0) {
+            replica.timeout.beat(from, heartbeat.term(), replica.now());
+        } else {
+            replica.timeout.heard(from, message.term(), replica.now());
+        }
+        if (message instanceof Removed removed) {
+            checkRemoval(removed);
+        } else if (message.term() < replica.term()) {
             refuseOld(from, message);
         } else if (message instanceof VoteRequest request) {
             vote(from, request);
@@ -129,6 +141,13 @@ public final class Raft {
                 replica.follow(replica.term(), from);
             }
             replica.role().receive(from, message);
+        }
+    }
+
+    /// A late notice is void if this node has joined again since.
+    private void checkRemoval(Removed removed) {
+        if (replica.log.lastTerm() < removed.term() || replica.memberships.latestIndex() <= removed.index()) {
+            replica.output.removed();
         }
     }
 
@@ -154,7 +173,10 @@ public final class Raft {
     }
 
     private void vote(String from, VoteRequest request) {
-        if (!request.transfer() && replica.hasLiveLeader()) {
+        // A leader that asks for votes has stepped down.
+        if (!request.transfer()
+                && replica.hasLiveLeader()
+                && !from.equals(replica.role().leader())) {
             return;
         }
         if (!request.pre() && request.term() > replica.term()) {
@@ -170,6 +192,7 @@ public final class Raft {
             replica.output.send(from, new VoteResponse(replica.term(), request.pre(), false));
         } else if (request.pre()) {
             replica.output.send(from, new VoteResponse(request.term(), true, true));
+            replica.role().preVoteGranted();
         } else {
             replica.ballot(request.term(), from);
             replica.follow(request.term(), "");
@@ -198,6 +221,13 @@ public final class Raft {
     /// itself. A new voter must be a learner that has caught up.
     public Answer change(List<Change> changes) {
         return asLeader(leader -> leader.change(changes));
+    }
+
+    /// Informs a node that still takes itself for a member, if this node leads and a committed change has removed it.
+    public void notifyRemoved(String node) {
+        if (replica.role() instanceof Leader leader) {
+            leader.notifyRemoved(node);
+        }
     }
 
     /// Gives the leadership to another voter, within an election time-out or not at all.
@@ -262,6 +292,11 @@ public final class Raft {
     /// For how long this node has lacked entries that it knows to be committed; 0 if it lacks none.
     public long behindMillis() {
         return replica.behindMillis();
+    }
+
+    /// The present election timeout, which follows the measured delays.
+    public long electionMillis() {
+        return replica.electionMillis();
     }
 
     public Status status() {

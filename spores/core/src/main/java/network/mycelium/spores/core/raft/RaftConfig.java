@@ -5,8 +5,8 @@ import java.time.Duration;
 /// Times and bounds of a node.
 ///
 /// @param heartbeat how often a leader says that it is there, if it has nothing else to say
-/// @param electionTimeout silence after which a follower stands for election, at least; at most twice as long. Who is
-///     told that the leader's connection broke does not wait for it
+/// @param electionTimeout silence after which a follower stands for election, at least; measured delays lengthen it.
+///     A follower whose connection to the leader broke does not wait for it
 /// @param batchBytes entries in one message, unless one alone is larger
 /// @param window messages with entries under way to one follower; a large one counts as several
 /// @param uncommittedBytes entries that wait for a majority, or for the leader's disk; more are refused
@@ -29,6 +29,10 @@ public record RaftConfig(
                     "the election timeout must be at least twice the heartbeat interval, not " + electionTimeout
                             + " beside " + heartbeat);
         }
+    }
+
+    public RaftConfig withTimes(Duration interval, Duration timeout) {
+        return new RaftConfig(interval, timeout, batchBytes, window, uncommittedBytes, trailingEntries, chunkBytes);
     }
 
     /// Bytes kept behind a snapshot, however few entries that is.

@@ -2,6 +2,7 @@ package network.mycelium.spores.core.raft;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 
 /// Reads that wait for proof that this node still leads (thesis, section 6.4). A round of heartbeats begins after them;
 /// when
@@ -44,11 +45,16 @@ final class Reads {
         return round;
     }
 
-    void confirm(long number) {
+    /// @return when the oldest round began that this confirms, if there is one
+    OptionalLong confirm(long number) {
         confirmed = Math.max(confirmed, number);
+        OptionalLong oldest = !rounds.isEmpty() && rounds.peek().number() <= confirmed
+                ? OptionalLong.of(rounds.peek().sent())
+                : OptionalLong.empty();
         while (!rounds.isEmpty() && rounds.peek().number() <= confirmed) {
             confirmedSent = rounds.poll().sent();
         }
+        return oldest;
     }
 
     /// When the last round began that a majority answered.

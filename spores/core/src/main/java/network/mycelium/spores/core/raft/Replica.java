@@ -23,16 +23,22 @@ final class Replica {
     final Journal<JournalRecord> journal;
     final EntryLog log;
     final Memberships memberships;
+    final ElectionTimeout timeout;
     private final RandomGenerator random;
     private Ballot ballot;
     private Snapshot snapshot;
     private long commit;
     private long now;
-    private long leaderHeard;
+    /// Until then nobody else gets a vote.
+    private long leaderLiveUntil;
     /// Until then elections are held in quick succession, for the leader is dead and not only silent.
     private long hurryUntil;
 
     private Role role;
+    /// The journal position of the last sync that was timed, and whether that sync is still running.
+    private long timed;
+
+    private boolean timing;
 
     /// A commit index that a leader reported, and when.
     private long target;
@@ -50,7 +56,8 @@ final class Replica {
         this.now = now;
         this.current = now;
         this.targetHeard = now;
-        this.leaderHeard = now - config.electionTimeout().toMillis();
+        this.leaderLiveUntil = now;
+        this.timeout = new ElectionTimeout(config);
         this.journal = new Journal<>(
                 output::persist, Ballot.class::isInstance, record -> record instanceof Entry entry ? entry.size() : 0);
         this.ballot = state.ballot();
@@ -77,34 +84,45 @@ final class Replica {
     }
 
     long electionMillis() {
+        return timeout.millis(now);
+    }
+
+    private long configuredMillis() {
         return config.electionTimeout().toMillis();
     }
 
     /// When to stand for election if nothing is heard.
     long electionDeadline() {
-        long wait = now < hurryUntil ? electionMillis() / HURRY : electionMillis();
+        long wait = electionMillis();
+        return now + wait + random.nextLong(Math.max(configuredMillis(), wait / HURRY));
+    }
+
+    /// When to give up on an election, this node's or another's, and to stand again.
+    long retryDeadline() {
+        long wait = timeout.election(now < hurryUntil ? configuredMillis() / HURRY : configuredMillis(), now);
         return now + wait + random.nextLong(wait);
     }
 
     /// Whether a leader was heard so lately that nobody else gets a vote (thesis, section 4.2.3).
     boolean hasLiveLeader() {
-        return role instanceof Leader || now < leaderHeard + electionMillis();
+        return role instanceof Leader || now < leaderLiveUntil;
     }
 
     void leaderHeard() {
-        leaderHeard = now;
+        leaderLiveUntil = now + electionMillis();
+        timeout.succeeded();
         hurryUntil = 0;
     }
 
     /// The leader may be dead, so others may have this node's vote.
     void leaderLost() {
-        leaderHeard = now - electionMillis();
-        hurryUntil = now + electionMillis();
+        leaderLiveUntil = now;
+        hurryUntil = now + configuredMillis();
     }
 
     /// When to stand for election if others do, too: not all in the same moment.
     long soon() {
-        return now + random.nextLong(electionMillis() / HURRY + 1);
+        return now + random.nextLong(configuredMillis() / HURRY + 1);
     }
 
     // Term, vote and role.
@@ -153,9 +171,25 @@ final class Replica {
     }
 
     void lead() {
+        timeout.adopt(0);
+        timeout.succeeded();
         var leader = new Leader(this);
         become(leader);
         leader.begin();
+    }
+
+    /// Ends a turn, and times the sync of its records.
+    void flush() {
+        if (!timing && journal.written() > timed) {
+            timing = true;
+            timed = journal.written();
+            long begun = now;
+            journal.whenSynced(() -> {
+                timing = false;
+                timeout.synced(now - begun, now);
+            });
+        }
+        journal.flush();
     }
 
     private void become(Role next) {

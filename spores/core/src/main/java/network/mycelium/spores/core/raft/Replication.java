@@ -18,6 +18,9 @@ import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
 
 /// Brings a leader's log to its followers, and knows what a majority has.
 final class Replication {
+    /// The slowest link that a large message is given time for before it is sent again: 128 kbit/s.
+    private static final int BYTES_PER_MILLI = 16;
+
     private final Replica replica;
     private final Map<String, Progress> followers = new TreeMap<>();
     private long synced;
@@ -89,6 +92,7 @@ final class Replication {
             long last = progress.next() + entries.size() - 1;
             // An entry that is larger than a batch takes as much of the window as its bytes do.
             int bytes = entries.stream().mapToInt(Entry::size).sum();
+            progress.inTransitUntil = replica.now() + bytes / BYTES_PER_MILLI;
             for (int batches = Math.max(1, bytes / replica.config.batchBytes()); batches > 0; batches--) {
                 progress.sent(last);
             }
@@ -112,7 +116,8 @@ final class Replication {
         if (progress.match() >= replica.log.last()) {
             progress.advanced = replica.now();
         }
-        replica.output.send(follower, new Heartbeat(replica.term(), committed, round, replica.commit()));
+        long timeout = replica.timeout.measured(replica.now());
+        replica.output.send(follower, new Heartbeat(replica.term(), committed, round, replica.commit(), timeout));
     }
 
     private void append(String follower, Progress progress, List<Entry> entries) {
@@ -125,6 +130,7 @@ final class Replication {
     private void sendChunk(String follower, Progress progress) {
         Snapshot snapshot = progress.snapshot();
         int end = (int) Math.min(snapshot.data().length, (long) progress.offset() + replica.config.chunkBytes());
+        progress.inTransitUntil = replica.now() + (end - progress.offset()) / BYTES_PER_MILLI;
         replica.output.send(
                 follower,
                 new SnapshotChunk(
@@ -157,6 +163,8 @@ final class Replication {
         if (progress != null
                 && progress.snapshot() != null
                 && progress.snapshot().index() == response.index()
+                // The response to a duplicate would start a second flow of chunks.
+                && response.next() != progress.offset()
                 && response.next() <= progress.snapshot().data().length) {
             if (response.next() > progress.offset()) {
                 progress.advanced = replica.now();
@@ -177,6 +185,9 @@ final class Replication {
         if (!progress.answered(response.round()) || progress.match() >= replica.log.last()) {
             return;
         }
+        if (progress.state() != Progress.State.REPLICATE && replica.now() < progress.inTransitUntil) {
+            return;
+        }
         switch (progress.state()) {
             case PROBE -> progress.retry();
             case SNAPSHOT -> sendChunk(follower, progress);
@@ -187,6 +198,14 @@ final class Replication {
                     progress.refused(progress.next() - 1, progress.match());
                 }
             }
+        }
+    }
+
+    /// The connection to a follower broke, so nothing is in transit any more.
+    void lost(String follower) {
+        Progress progress = followers.get(follower);
+        if (progress != null) {
+            progress.inTransitUntil = replica.now();
         }
     }
 

@@ -18,6 +18,9 @@ sealed interface Role permits Follower, Candidate, Leader {
     /// The connection to a member broke.
     default void lost(String member) {}
 
+    /// This node has told a member that it would vote for it.
+    default void preVoteGranted() {}
+
     /// The events of this turn are over.
     default void flush() {}
 }

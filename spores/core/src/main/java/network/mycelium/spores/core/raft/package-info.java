@@ -11,7 +11,7 @@
 /// 6. An entry is *committed* when a majority has it on disk and the last such entry is of the leader's own term.
 /// 7. Each node gives committed entries to its application, in their order.
 /// 8. Heartbeats say that the leader lives and how far it committed. They wait for no disk, on neither side.
-/// 9. A leader that no majority answers for an election time-out steps down.
+/// 9. A leader that no majority answers for two election timeouts steps down.
 /// 10. A read is answered after a round of heartbeats that began after it: then nobody else led when it came.
 /// 11. A *snapshot* replaces the log up to an entry. Who needs what is gone gets the snapshot in parts.
 /// 12. The members stand in the log. A node goes by the latest *configuration* that it has, committed or not.
@@ -21,6 +21,8 @@
 /// 15. Who is told that the connection to the leader broke takes it for dead, and does not wait for the silence.
 /// 16. A follower reports the end of its log with each heartbeat. If it has less than it acknowledged, its disk was
 /// rolled back, and the leader replicates to it again.
+/// 17. The election timeout follows the measured delays. A node that was paused itself waits once more.
+/// 18. A removed member gets no more entries. The leader can notify it once the removal is committed.
 ///
 /// # What always holds
 /// - A term has one leader at most.

@@ -2,9 +2,13 @@ package network.mycelium.spores.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.message.Message.Append;
 import network.mycelium.spores.core.raft.message.Message.Heartbeat;
 import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.Removed;
 import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
 import network.mycelium.spores.core.raft.message.Message.VoteRequest;
 import network.mycelium.spores.core.raft.message.Message.VoteResponse;
@@ -131,5 +135,62 @@ class ElectionTest {
         assertThat(world.committed).isEmpty();
         world.sync(node);
         assertThat(world.committed).hasSize(2);
+    }
+
+    @Test
+    void a_follower_that_was_paused_waits_once_more() {
+        world.receive(node, "b", new Heartbeat(2, 0, 1));
+        world.take();
+        world.now += 5_000;
+        node.tick(world.now);
+        assertThat(node.status().leader()).isEqualTo("b");
+        world.now += 5_000;
+        node.tick(world.now);
+        assertThat(world.take(VoteRequest.class)).hasSize(2);
+    }
+
+    @Test
+    void a_candidate_begins_no_further_term_while_its_vote_is_being_synced() {
+        node = world.node(Recorder.CONFIG, Configuration.of("a"));
+        for (int i = 0; i < 5; i++) {
+            world.wake(node);
+        }
+        world.sync(node);
+        assertThat(node.status().leads()).isTrue();
+        assertThat(node.status().term()).isOne();
+    }
+
+    @Test
+    void failed_elections_take_longer_each_time() {
+        world.wake(node);
+        for (int term = 3; term < 8; term++) {
+            world.receive(node, "b", new VoteResponse(term, true, true));
+            world.sync(node);
+            world.wake(node);
+        }
+        assertThat(node.deadline() - world.now).isGreaterThanOrEqualTo(ElectionTimeout.LONGEST);
+    }
+
+    @Test
+    void a_late_heartbeat_of_a_deposed_leader_lengthens_the_timeout_and_an_outage_does_not() {
+        world.receive(node, "b", new Heartbeat(2, 0, 1));
+        world.now += 60_000;
+        world.receive(node, "b", new Heartbeat(2, 0, 2));
+        assertThat(node.electionMillis()).isEqualTo(750);
+
+        world.now += 2_250;
+        world.receive(node, "c", new Heartbeat(3, 0, 1));
+        world.receive(node, "b", new Heartbeat(2, 0, 3));
+        assertThat(node.electionMillis()).isGreaterThan(6_000);
+    }
+
+    @Test
+    void a_notice_of_removal_is_void_for_a_member_that_has_joined_since() {
+        var joined = new Entry(4, 2, Entry.Kind.CONFIGURATION, THREE.encode());
+        world.receive(node, "b", new Append(2, 3, 2, List.of(joined), 0));
+        world.receive(node, "b", new Removed(2, 3));
+        assertThat(world.removed).isFalse();
+        world.receive(node, "b", new Removed(2, 5));
+        assertThat(world.removed).isTrue();
     }
 }

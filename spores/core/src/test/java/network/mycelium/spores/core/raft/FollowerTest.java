@@ -38,10 +38,8 @@ class FollowerTest {
     }
 
     @Test
-    void a_heartbeat_of_a_new_term_is_answered_once_the_term_is_on_the_disk() {
+    void a_heartbeat_of_a_new_term_is_answered_without_a_sync() {
         world.receive(node, "b", new Heartbeat(5, 0, 7));
-        assertThat(world.take()).isEmpty();
-        world.sync(node);
         assertThat(world.take()).containsExactly(new HeartbeatResponse(5, 7, 4, 2));
     }
 
@@ -149,18 +147,18 @@ class FollowerTest {
 
     @Test
     void a_heartbeat_commits_no_entry_that_the_leader_may_have_replaced() {
-        world.receive(node, "b", new Heartbeat(3, 3, 1, 3));
+        world.receive(node, "b", new Heartbeat(3, 3, 1, 3, 0));
         assertThat(world.committed).isEmpty();
     }
 
     @Test
     void it_knows_for_how_long_it_has_lacked_committed_entries() {
-        world.receive(node, "b", new Heartbeat(2, 3, 1, 3));
+        world.receive(node, "b", new Heartbeat(2, 3, 1, 3, 0));
         assertThat(node.behindMillis()).isZero();
         world.now += 250;
-        world.receive(node, "b", new Heartbeat(2, 3, 2, 4));
+        world.receive(node, "b", new Heartbeat(2, 3, 2, 4, 0));
         world.now += 250;
-        world.receive(node, "b", new Heartbeat(2, 3, 3, 4));
+        world.receive(node, "b", new Heartbeat(2, 3, 3, 4, 0));
         assertThat(node.behindMillis()).isEqualTo(500);
         world.receive(node, "b", new Append(2, 3, 2, List.of(entry(4, 2)), 4));
         assertThat(node.behindMillis()).isZero();

@@ -14,6 +14,7 @@ import network.mycelium.spores.core.raft.message.Message.Append;
 import network.mycelium.spores.core.raft.message.Message.AppendResponse;
 import network.mycelium.spores.core.raft.message.Message.Heartbeat;
 import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.Removed;
 import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
 import network.mycelium.spores.core.raft.message.Message.VoteResponse;
@@ -111,13 +112,13 @@ class LeaderTest {
     }
 
     @Test
-    void without_a_majority_it_steps_down_within_an_election_time_out() {
+    void without_a_majority_it_steps_down_after_two_election_timeouts() {
         lead(Recorder.CONFIG, THREE);
         long start = world.now;
         while (node.status().leads()) {
             world.wake(node);
         }
-        assertThat(world.now - start).isBetween(750L, 1_000L);
+        assertThat(world.now - start).isBetween(1_500L, 1_750L);
     }
 
     @Test
@@ -126,9 +127,9 @@ class LeaderTest {
         world.sync(node);
         world.take();
         acknowledge("b", 1);
-        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0, 1));
+        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0, 1, 750));
         acknowledge("c", 1);
-        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0, 1));
+        assertThat(world.take(Heartbeat.class)).containsExactly(new Heartbeat(1, 1, 0, 1, 750));
         acknowledge("c", 1);
         assertThat(world.take()).isEmpty();
     }
@@ -313,5 +314,20 @@ class LeaderTest {
                         new MemberProgress("a", 1, 0, 0, false),
                         new MemberProgress("b", 0, 0, 2_000, true),
                         new MemberProgress("c", 0, 2_000, 2_000, false));
+    }
+
+    @Test
+    void a_member_is_notified_of_its_removal_only_once_that_is_committed() {
+        lead(Recorder.CONFIG, THREE);
+        world.sync(node);
+        acknowledge("b", 1);
+        node.notifyRemoved("c");
+        node.change(List.of(Change.removed("c")));
+        world.sync(node);
+        node.notifyRemoved("c");
+        assertThat(world.take(Removed.class)).isEmpty();
+        acknowledge("b", 2);
+        node.notifyRemoved("c");
+        assertThat(world.take(Removed.class)).containsExactly(new Removed(1, 2));
     }
 }

@@ -22,6 +22,7 @@ final class Recorder implements Raft.Output {
     final List<Entry> committed = new ArrayList<>();
     final List<Snapshot> restored = new ArrayList<>();
     final List<Long> readable = new ArrayList<>();
+    boolean removed;
     long position;
     long discarded;
     long now = 10_000;
@@ -96,6 +97,11 @@ final class Recorder implements Raft.Output {
     @Override
     public void readable(long read) {
         readable.add(read);
+    }
+
+    @Override
+    public void removed() {
+        removed = true;
     }
 
     @Override

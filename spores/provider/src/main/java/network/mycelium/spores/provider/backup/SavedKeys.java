@@ -26,6 +26,11 @@ public record SavedKeys(Path directory) {
         return save((diverged ? DIVERGED : "replaced-") + name, keys);
     }
 
+    /// Saves the keys of a member that was removed from its group, in place of those of an earlier removal.
+    public Path removed(Backup keys) throws IOException {
+        return save("removed", keys);
+    }
+
     public Path beforeRestore(Backup keys) throws IOException {
         return save("before-restore-" + keys.revision(), keys);
     }

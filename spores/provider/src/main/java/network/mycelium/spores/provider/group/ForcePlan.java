@@ -16,8 +16,9 @@ import network.mycelium.spores.provider.surroundings.Reports;
 
 /// How a group without a majority would continue, and what that may lose.
 ///
+/// @param journal this node's present one
 /// @param preview for the operator who must confirm it; it may read a whole journal
-public record ForcePlan(Founding founding, Supplier<String> preview) {
+public record ForcePlan(Founding founding, Journal journal, Supplier<String> preview) {
     /// Whether no reachable node has any of the group's data.
     public boolean isEmpty() {
         return founding.last().index() == 0;
@@ -27,9 +28,16 @@ public record ForcePlan(Founding founding, Supplier<String> preview) {
     /// @throws IllegalStateException if there is nothing to force
     static ForcePlan of(ClusterView network, Journal journal, Group group, Supplier<Store> store) {
         Reports reports = Reports.of(network, journal.group());
-        if (group.status().leads() || reports.leader().isPresent()) {
+        if (!group.status().leader().isEmpty()) {
             throw new IllegalStateException(
                     "The primary spore has a majority and a leader: there is nothing to force.");
+        }
+        if (reports.leader().isPresent()) {
+            throw new IllegalStateException(
+                    ("%s reports that it leads the primary spore, so there is nothing to force. If `spore status` on"
+                                    + " that node shows no leader, its report is outdated: try again in a few seconds.")
+                            .formatted(
+                                    network.name(reports.leader().orElseThrow().peer())));
         }
         Configuration known = group.status().configuration();
         String own = journal.member(network);
@@ -41,9 +49,10 @@ public record ForcePlan(Founding founding, Supplier<String> preview) {
         }
         return new ForcePlan(
                 new Founding(journal.epoch() + 1, heir.member(), heir.last()),
+                journal,
                 () -> String.join(
                         "\n",
-                        voters(network, known, group.silence()),
+                        voters(network, known, group.silence()) + LostMajority.withoutJournal(known, network, reports),
                         data(network, heir, heir.member().equals(own) ? Optional.of(store.get()) : Optional.empty()),
                         "Writes that only unreachable voters have are lost. If they are only cut off, they may still"
                                 + " acknowledge writes.",

@@ -10,10 +10,9 @@ import java.util.function.BooleanSupplier;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.provider.raft.Group;
 
-/// How a member goes in good order, so that the others need not notice that it is silent first. Takes one
-/// second at most, for all may go at once: who does not answer in that time will find out by itself.
+/// How a member goes in good order, so that the others need not notice that it is silent first. Takes little more
+/// than an election timeout, for all may go at once: who does not answer in that time will find out by itself.
 final class GracefulLeave {
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private GracefulLeave() {}
 
@@ -22,7 +21,8 @@ final class GracefulLeave {
         if (!voters.contains(self) || voters.size() == 1 || group.stopped().isPresent()) {
             return;
         }
-        long end = System.nanoTime() + TIMEOUT_NANOS;
+        long timeout = group.electionTimeout().toNanos() * 4 / 3;
+        long end = System.nanoTime() + Math.max(timeout, TimeUnit.SECONDS.toNanos(1));
         try {
             if (voters.size() == 2) {
                 // Both must acknowledge. Only a leader can remove itself, and the other member then continues
@@ -39,7 +39,7 @@ final class GracefulLeave {
                         .filter(voter -> !voter.equals(self))
                         .findFirst()
                         .orElseThrow();
-                group.transfer(next).get(TIMEOUT_NANOS, TimeUnit.NANOSECONDS);
+                group.transfer(next).get(end - System.nanoTime(), TimeUnit.NANOSECONDS);
             }
             await(() -> !group.status().leads(), end);
         } catch (InterruptedException e) {

@@ -24,7 +24,6 @@ import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
-import network.mycelium.spores.provider.surroundings.MemberReport.State;
 import network.mycelium.spores.provider.surroundings.Reports;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
@@ -219,6 +218,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     private boolean change(Member own, Configuration configuration) {
         try {
             Set<String> removed = own.group().readLocal(Candidates::removed).get(ACCEPTED_SECONDS, TimeUnit.SECONDS);
+            Reports.of(network, own.journal().group()).waiting().forEach(own.group()::notifyRemoved);
             long now = clock.getAsLong();
             Optional<Membership.Step> step = membership.next(
                     now,
@@ -246,20 +246,19 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
 
     /// There is no leader, or this node was removed and did not hear of it.
     private void await(Member own, Configuration configuration) {
-        if (clock.getAsLong() - led < leaderTimeoutMillis) {
+        long timeout =
+                Math.max(leaderTimeoutMillis, 3 * own.group().electionTimeout().toMillis());
+        if (!own.group().isRemoved() && clock.getAsLong() - led < timeout) {
             return;
         }
         Reports reports = Reports.of(network, own.journal().group());
-        if (reports.leader().isEmpty()) {
-            tell(LostMajority.told(configuration, network));
-        } else if (reports.goesOnWithout(own.journal().mark(), configuration)) {
-            LOG.log(Level.INFO, "this node is no longer a member of the group");
+        // Reports may be old, so they only confirm that the leader's notice is not a stranger's.
+        if (own.group().isRemoved() && reports.goesOnWithout(own.journal().mark(), configuration)) {
+            LOG.log(Level.INFO, "this node is no longer a member of the group; its journal is retained");
             leave(own);
-            logs.remove(own.journal());
+            succession.removed(own.journal());
         } else {
-            tell(("%s is the leader, but this node receives nothing from it: this node is cut off,"
-                            + " or a copy of it runs elsewhere")
-                    .formatted(network.name(reports.leader().orElseThrow().peer())));
+            tell(LostMajority.told(configuration, network, reports));
         }
     }
 
@@ -278,20 +277,11 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         if (own == null || own.group().stopped().isPresent()) {
             return Optional.empty();
         }
-        Raft.Status status = own.group().status();
-        boolean belongs = status.configuration().members().contains(own.name());
-        State state = status.leads()
-                ? State.LEADS
-                : !belongs ? State.SPARE : status.leader().isEmpty() ? State.WAITS : State.FOLLOWS;
-        List<String> marks = status.leads()
-                ? status.configuration().members().stream().map(Peers::mark).toList()
-                : List.of();
-        return Optional.of(new MemberReport(
-                state,
+        return Optional.of(MemberReport.of(
                 own.journal().group(),
-                own.journal().mark(),
-                marks,
-                state == State.WAITS ? Optional.of(own.group().last()) : Optional.empty()));
+                own.name(),
+                own.group().status(),
+                own.group().last()));
     }
 
     @Override
@@ -322,9 +312,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
                 : Restarts.objection(
                         own.name(),
                         own.group().status().configuration(),
-                        Reports.of(network, own.journal().group()).all().stream()
-                                .map(Reports.Told::member)
-                                .toList(),
+                        Reports.of(network, own.journal().group()).heard(own.name()),
                         held);
     }
 
@@ -383,6 +371,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     /// @return what to tell people
     String force(ForcePlan plan, LongPredicate arbiter) throws IdentityException {
         long epoch = plan.founding().epoch();
+        logs.requireSpace(plan.journal());
         if (!arbiter.test(epoch)) {
             throw new IllegalStateException(
                     "Another partition of the network continues the group: it has claimed epoch " + epoch + ".");

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,15 +28,22 @@ import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.StateMachine;
 import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StorageException;
 import network.mycelium.storage.StoreAdmin;
 import network.mycelium.storage.Stores;
 
 /// The Raft journals on this node. A name has all that a restart requires: the group and the member's mark. There is
 /// usually one journal, and briefly two while a later group replaces an earlier one.
+///
+/// A journal that is no longer used is *retained*: it stays as it is, and an empty log beside it marks it.
 final class GroupLogs {
     /// A snapshot of 64 MiB, the log behind it, and the same once more while one takes the other's place. A member that
     /// came back with an old one could vote against what it voted for: without it, it is a new member.
     private static final Log.Options OPTIONS = new Log.Options(512L << 20, false);
+
+    private static final Log.Options MARKER = new Log.Options(1 << 20, false);
+    private static final String RETAINED = "retained-";
+    private static final String SCRATCH = "space-check";
 
     private static final Pattern NAME = Pattern.compile("primary-(([0-9]{1,10})-[0-9a-f]{8})-([0-9a-f]{8})");
 
@@ -68,17 +78,68 @@ final class GroupLogs {
         this.saved = saved;
     }
 
-    /// Those that there are, the latest epoch first.
+    /// Those that are in use, the latest epoch first.
     List<Journal> all() {
         List<Journal> all = new ArrayList<>();
-        for (StoreAdmin.Store store : admin.stores()) {
-            Matcher name = NAME.matcher(store.name());
-            if (store.bundle().equals(bundle) && store.kind().equals("log") && name.matches()) {
+        Map<String, Long> logs = sizes();
+        for (String log : logs.keySet()) {
+            Matcher name = NAME.matcher(log);
+            if (name.matches() && !logs.containsKey(RETAINED + log)) {
                 all.add(new Journal(name.group(1), name.group(3)));
             }
         }
-        all.sort(java.util.Comparator.comparingLong(Journal::epoch).reversed());
+        all.sort(Comparator.comparingLong(Journal::epoch).reversed());
         return all;
+    }
+
+    /// The bytes of this bundle's logs, by name.
+    private Map<String, Long> sizes() {
+        Map<String, Long> sizes = new TreeMap<>();
+        for (StoreAdmin.Store store : admin.stores()) {
+            if (store.bundle().equals(bundle) && store.kind().equals("log")) {
+                sizes.put(store.name(), store.bytes());
+            }
+        }
+        return sizes;
+    }
+
+    boolean isRetained(Journal journal) {
+        return sizes().containsKey(RETAINED + journal.name());
+    }
+
+    /// Takes a journal out of use. Of those that were retained before, the largest stays too: so a series of failures
+    /// with nearly empty journals does not push out the one with the data.
+    void retain(Journal journal) {
+        close(journal);
+        Map<String, Long> logs = sizes();
+        stores.log(RETAINED + journal.name(), MARKER);
+        stores.close(RETAINED + journal.name());
+        logs.keySet().stream()
+                .filter(name -> name.startsWith(RETAINED))
+                .map(name -> name.substring(RETAINED.length()))
+                .sorted(Comparator.comparing((String name) -> logs.getOrDefault(name, -1L))
+                        .reversed())
+                .skip(1)
+                .forEach(name -> {
+                    stores.remove(name);
+                    stores.remove(RETAINED + name);
+                });
+    }
+
+    /// Tries out whether the journal of a later group fits beside the present one, with the same keys.
+    ///
+    /// @throws IllegalStateException if it does not
+    void requireSpace(Journal present) {
+        try {
+            var keys = new Snapshot(0, 0, Configuration.NONE, StoreCodec.encode(store(present)));
+            JournalCodec.encode(keys).forEach(stores.log(SCRATCH, OPTIONS)::append);
+        } catch (StorageException e) {
+            throw new IllegalStateException(
+                    "Nothing was signed, because this node cannot write the journal of a new group: " + e.getMessage(),
+                    e);
+        } finally {
+            stores.remove(SCRATCH);
+        }
     }
 
     /// A text that no member had before, as good as surely.
@@ -150,6 +211,11 @@ final class GroupLogs {
         return backup.keys().isEmpty() && !diverged
                 ? Optional.empty()
                 : Optional.of(saved.journal(journal.group() + "-" + journal.mark(), diverged, backup));
+    }
+
+    /// Writes the keys of a removed member to a backup file.
+    Path saveRemoved(Journal journal) throws IOException {
+        return saved.removed(Backup.of(store(journal)));
     }
 
     /// @throws network.mycelium.storage.StorageException if it is damaged

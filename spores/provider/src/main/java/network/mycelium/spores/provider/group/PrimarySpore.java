@@ -56,6 +56,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     private final NetworkClusterView network;
     private final GroupKeeper keeper;
     private final Duration lost;
+    private final RaftConfig raft;
     private final ControlLoop loop =
             ControlLoop.adaptive("primary spore", PERIOD, this::pass).aligned();
     private AutoCloseable listening;
@@ -81,6 +82,10 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
                 new NetworkClusterView(host.id(), identity, charters, statements, director, config.place_label());
         int grace = Math.clamp(config.grace_seconds(), 1, SporesConfig.MAX_GRACE);
         this.lost = Duration.ofSeconds(Math.clamp(config.lost_seconds(), 1, SporesConfig.MAX_GRACE));
+        int heartbeat = Math.clamp(config.heartbeat_millis(), 10, 10_000);
+        this.raft = RaftConfig.DEFAULT.withTimes(
+                Duration.ofMillis(heartbeat),
+                Duration.ofMillis(Math.clamp(config.election_timeout_millis(), 2 * heartbeat, 60_000)));
         this.keeper = new GroupKeeper(
                 network,
                 new GroupLogs(
@@ -96,8 +101,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     }
 
     private Group member(String group, String name, Log log) {
-        return Group.join(
-                host, "primary-" + group, name, log, RaftConfig.DEFAULT, peer -> network.belongs(peer.toString()));
+        return Group.join(host, "primary-" + group, name, log, raft, peer -> network.belongs(peer.toString()));
     }
 
     @Activate

@@ -24,6 +24,19 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     int lost_seconds() default 30;
 
     @AttributeDefinition(
+            description = "Milliseconds between two heartbeats of the Raft leader; set it alike on all members",
+            min = "10",
+            max = "10000")
+    int heartbeat_millis() default 250;
+
+    @AttributeDefinition(
+            description = "Minimum milliseconds without a heartbeat before a Raft election. Measured delays lengthen it"
+                    + " to at most 10000. It is at least two heartbeat intervals",
+            min = "20",
+            max = "60000")
+    int election_timeout_millis() default 750;
+
+    @AttributeDefinition(
             description = "The member label that names a failure domain, such as a building or a provider."
                     + " The Raft group is spread over its values")
     String place_label() default "site";

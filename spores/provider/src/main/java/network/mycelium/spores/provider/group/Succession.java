@@ -11,6 +11,7 @@ import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.Reports;
 import network.mycelium.storage.StorageException;
+import network.mycelium.storage.StorageFullException;
 
 /// With which journal this node takes part in a group: its own one there, that of an older group of which it is the
 /// heir, or a new one.
@@ -46,6 +47,7 @@ final class Succession {
     private Journal successor(Founding said, List<Journal> before) {
         Optional<Journal> heir = before.stream()
                 .filter(old -> said.member().equals(old.member(network)))
+                .filter(old -> !logs.isRetained(new Journal(said.group(), old.mark())))
                 .findFirst();
         if (heir.isPresent()) {
             var next = new Journal(said.group(), heir.get().mark());
@@ -72,17 +74,32 @@ final class Succession {
         }
     }
 
-    /// A damaged journal goes once others have what was in it; until then it may be all that there is.
+    /// Takes the journal of a member out of use after a committed change has removed that member.
+    void removed(Journal journal) {
+        try {
+            LOG.log(Level.INFO, "the keys that this node had are saved in {0}", logs.saveRemoved(journal));
+        } catch (IOException | StorageException e) {
+            LOG.log(Level.WARNING, "the keys that this node had are only in its retained journal", e);
+        }
+        logs.retain(journal);
+    }
+
+    /// A damaged journal is replaced once another node reports that it leads. That report may be old, so the journal is
+    /// retained.
     private boolean isUsable(Journal journal) {
         try {
             logs.state(logs.open(journal));
             return true;
         } catch (StorageException e) {
-            if (Reports.of(network, journal.group()).leader().isEmpty()) {
+            if (e instanceof StorageFullException
+                    || Reports.of(network, journal.group()).leader().isEmpty()) {
                 throw e;
             }
-            LOG.log(Level.WARNING, "the journal of the group is damaged, and is rebuilt from the other members", e);
-            logs.remove(journal);
+            LOG.log(
+                    Level.WARNING,
+                    "the journal of the group is damaged; it is retained, and a new one is filled by the leader",
+                    e);
+            logs.retain(journal);
             return false;
         }
     }

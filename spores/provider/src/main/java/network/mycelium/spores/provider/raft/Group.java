@@ -53,7 +53,6 @@ public final class Group implements Raft.Output, AutoCloseable {
     /// The log may grow by so much before a snapshot takes its place.
     static final long SNAPSHOT_BYTES = 32L << 20;
 
-    private static final long COUNT_MILLIS = 1_000;
     private static final Logger LOG = System.getLogger(Group.class.getName());
 
     private final String group;
@@ -69,9 +68,11 @@ public final class Group implements Raft.Output, AutoCloseable {
     private volatile long leaderless = now();
     private volatile Position last;
     private volatile long behindMillis;
+    private volatile long electionMillis;
+    private volatile boolean removed;
     private final StateMachine machine;
     private final Compaction compaction;
-    private long counted;
+    private final SessionClock clock;
 
     /// @param name of this member: see [Peers]
     /// @param founders the first members, or [Configuration#NONE] for a node that joins later
@@ -106,8 +107,9 @@ public final class Group implements Raft.Output, AutoCloseable {
         this.raft = new Raft(name, config, state, RandomGenerator.getDefault(), now(), this);
         this.status = raft.status();
         this.last = new Position(raft.lastTerm(), raft.last());
-        this.counted = now();
+        this.electionMillis = raft.electionMillis();
         this.machine = new StateMachine(state.snapshot());
+        this.clock = new SessionClock(raft, machine, now());
         this.compaction = new Compaction(name, raft, machine, snapshotBytes, loop::put);
         this.peers = new Peers(host, group, name, admitted, this::received, this::lost);
     }
@@ -143,10 +145,11 @@ public final class Group implements Raft.Output, AutoCloseable {
     // Events.
 
     private void endTurn() {
-        countTime();
+        clock.advance(now());
         raft.flush();
         compaction.look();
         behindMillis = raft.behindMillis();
+        electionMillis = raft.electionMillis();
         if (last.index() != raft.last() || last.term() != raft.lastTerm()) {
             last = new Position(raft.lastTerm(), raft.last());
         }
@@ -171,17 +174,6 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     private void lost(String member) {
         loop.offer(() -> raft.lost(member, now()));
-    }
-
-    /// Sessions end by the time that leaders count.
-    private void countTime() {
-        long passed = now() - counted;
-        if (passed >= COUNT_MILLIS) {
-            counted += passed;
-            if (status.leads() && machine.store().hasSessions()) {
-                raft.propose(StoreCodec.encode(new Command.Elapsed(Math.min(passed, 2 * COUNT_MILLIS))));
-            }
-        }
     }
 
     // Requests.
@@ -254,6 +246,21 @@ public final class Group implements Raft.Output, AutoCloseable {
     /// How old this node's store may be: for so long it has heard no leader, or has lacked committed entries.
     public Duration age() {
         return Duration.ofMillis(Math.max(silence().toMillis(), behindMillis));
+    }
+
+    /// See [Raft#electionMillis].
+    public Duration electionTimeout() {
+        return Duration.ofMillis(electionMillis);
+    }
+
+    /// Whether a leader has notified this member that its removal is committed.
+    public boolean isRemoved() {
+        return removed;
+    }
+
+    /// See [Raft#notifyRemoved].
+    public void notifyRemoved(String member) {
+        loop.offer(() -> raft.notifyRemoved(member));
     }
 
     /// See [Raft#progress].
@@ -355,15 +362,21 @@ public final class Group implements Raft.Output, AutoCloseable {
         status = now;
         if (!now.leader().isEmpty()) {
             leaderless = 0;
+            removed = false;
         } else if (leaderless == 0) {
             leaderless = now();
         }
     }
 
     @Override
+    public void removed() {
+        removed = status.leader().isEmpty();
+    }
+
+    @Override
     public void rolledBack(String member, long acknowledged, long has) {
         String message =
-                "the disk of %s was rolled back from entry %d to %d; the leader replicates the" + " log to it again";
+                "the disk of %s was rolled back from entry %d to %d; the leader replicates the log to it again";
         LOG.log(Level.WARNING, message.formatted(member, acknowledged, has));
     }
 

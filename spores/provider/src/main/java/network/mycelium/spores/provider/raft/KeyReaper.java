@@ -22,7 +22,7 @@ public final class KeyReaper {
     /// Transactions in one run, so that the caller's other work does not wait long.
     private static final int MOST = 100;
 
-    private static final long TIMEOUT_SECONDS = 5;
+    private static final long TIMEOUT_SECONDS = 15;
     private static final Logger LOG = System.getLogger(KeyReaper.class.getName());
 
     private KeyReaper() {}

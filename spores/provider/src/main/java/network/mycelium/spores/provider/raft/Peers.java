@@ -22,15 +22,17 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.spores.core.raft.message.Message;
+import network.mycelium.spores.core.raft.message.Message.Append;
+import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.message.MessageCodec;
 
-/// The other members of a group: one stream to each, opened when there is something to say, and one from each.
+/// The other members of a group: two streams to each, opened when there is something to send.
 ///
 /// A member's name is its peer id, with `#` and a text behind it that is another one for each journal: who lost its
 /// journal has forgotten what it promised, and comes back under another name. A stream begins with the name of
 /// who opened it; a peer can only speak for itself.
 public final class Peers implements AutoCloseable {
-    /// Messages that wait for one peer; more are dropped.
+    /// Messages that wait for one stream; more are dropped.
     static final int MAX_WAITING = 1_024;
 
     private static final long RETRY_MILLIS = 100;
@@ -88,7 +90,7 @@ public final class Peers implements AutoCloseable {
     /// Sends when it can; never waits.
     void send(String to, Message message) {
         if (!closed) {
-            outboxes.computeIfAbsent(to, Outbox::new).waiting.offer(message);
+            outboxes.computeIfAbsent(to, Outbox::new).add(message);
         }
     }
 
@@ -114,29 +116,61 @@ public final class Peers implements AutoCloseable {
         }
     }
 
+    /// What waits for one member. Entries and snapshots have a stream of their own, so heartbeats overtake them.
     private final class Outbox {
         private final String to;
-        private final BlockingQueue<Message> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
-        private final Thread thread;
+        private final Lane control;
+        private final Lane log;
+        private volatile long used = System.nanoTime();
 
         Outbox(String to) {
             this.to = to;
-            this.thread = Thread.ofVirtual().name("raft to " + to).start(this::run);
+            this.control = new Lane(this, TrafficClass.CONTROL);
+            this.log = new Lane(this, TrafficClass.DEFAULT);
+            control.thread.start();
+            log.thread.start();
+        }
+
+        void add(Message message) {
+            used = System.nanoTime();
+            (message instanceof Append || message instanceof SnapshotChunk ? log : control).waiting.offer(message);
+        }
+
+        /// Both streams end together, because the receiver takes the end of either for a broken connection.
+        void closeIfIdle() {
+            if (System.nanoTime() - used >= TimeUnit.SECONDS.toNanos(IDLE_SECONDS)) {
+                // What comes in this moment is lost, as messages may be.
+                outboxes.remove(to, this);
+                close();
+            }
+        }
+
+        void close() {
+            control.thread.interrupt();
+            log.thread.interrupt();
+        }
+    }
+
+    /// One stream to a member, opened for the first message.
+    private final class Lane {
+        private final Outbox outbox;
+        private final TrafficClass traffic;
+        private final BlockingQueue<Message> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+        private final Thread thread;
+
+        Lane(Outbox outbox, TrafficClass traffic) {
+            this.outbox = outbox;
+            this.traffic = traffic;
+            this.thread = Thread.ofVirtual().name("raft to " + outbox.to).unstarted(this::run);
         }
 
         private void run() {
             try {
                 while (!closed) {
-                    Message first = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);
-                    if (first == null) {
-                        // What comes in this moment is lost, as messages may be.
-                        outboxes.remove(to, this);
-                        return;
-                    }
                     try {
-                        write(first);
+                        write(next());
                     } catch (IOException e) {
-                        LOG.log(Level.DEBUG, "cannot send to {0}: {1}", to, e.getMessage());
+                        LOG.log(Level.DEBUG, "cannot send to {0}: {1}", outbox.to, e.getMessage());
                         Thread.sleep(RETRY_MILLIS);
                         // What was said meanwhile is old by now; Raft says what counts again.
                         waiting.clear();
@@ -147,11 +181,20 @@ public final class Peers implements AutoCloseable {
             }
         }
 
+        private Message next() throws InterruptedException {
+            Message next;
+            while ((next = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS)) == null) {
+                outbox.closeIfIdle();
+            }
+            return next;
+        }
+
         private void write(Message first) throws IOException, InterruptedException {
-            try (Stream stream = host.open(peer(to), protocol)) {
+            try (Stream stream = host.open(peer(outbox.to), protocol)) {
+                stream.trafficClass(traffic);
                 Delimited.write(stream, self.getBytes(StandardCharsets.UTF_8));
                 List<Message> turn = new ArrayList<>(List.of(first));
-                while (!turn.isEmpty() && !closed) {
+                while (!closed) {
                     var bytes = new ByteArrayOutputStream();
                     for (Message message : turn) {
                         bytes.writeBytes(Delimited.frame(MessageCodec.encode(message)));
@@ -160,11 +203,8 @@ public final class Peers implements AutoCloseable {
                     stream.trafficClass(snapshot ? TrafficClass.BULK : TrafficClass.CONTROL);
                     stream.write(bytes.toByteArray(), 0, bytes.size());
                     turn.clear();
-                    Message next = waiting.poll(IDLE_SECONDS, TimeUnit.SECONDS);
-                    if (next != null) {
-                        turn.add(next);
-                        waiting.drainTo(turn, 32);
-                    }
+                    turn.add(next());
+                    waiting.drainTo(turn, 32);
                 }
             }
         }
@@ -174,6 +214,6 @@ public final class Peers implements AutoCloseable {
     public void close() throws Exception {
         closed = true;
         offer.close();
-        outboxes.values().forEach(outbox -> outbox.thread.interrupt());
+        outboxes.values().forEach(Outbox::close);
     }
 }

@@ -2,8 +2,11 @@ package network.mycelium.spores.provider.surroundings;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.spores.core.raft.Raft;
+import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.Position;
 
 /// What a node tells the network of its part in the primary spore. People read it, too, in `network nodes`.
@@ -28,6 +31,20 @@ public record MemberReport(State state, String group, String mark, List<String> 
 
     private static final Pattern TEXT = Pattern.compile(
             "(leads|follows|waits|spare) ([0-9]{1,10}-[0-9a-f]{8}) as ([0-9a-f]{8})(?: of ([0-9a-f ]{8,150}))?(?: at ([0-9]{1,18}):([0-9]{1,18}))?");
+
+    /// @param name of this node's member
+    public static MemberReport of(String group, String name, Raft.Status status, Position last) {
+        SortedSet<String> members = status.configuration().members();
+        State state = status.leads()
+                ? State.LEADS
+                : !members.contains(name) ? State.SPARE : status.leader().isEmpty() ? State.WAITS : State.FOLLOWS;
+        return new MemberReport(
+                state,
+                group,
+                Peers.mark(name),
+                status.leads() ? members.stream().map(Peers::mark).toList() : List.of(),
+                state == State.WAITS ? Optional.of(last) : Optional.empty());
+    }
 
     public String text() {
         return "%s %s as %s%s%s"

@@ -12,14 +12,17 @@ import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
 
-/// What the nodes that are heard tell of one group.
+/// What other reachable nodes report of one group. This node's own report is left out: it may be old, and the member
+/// itself knows better.
 public record Reports(List<Told> all) {
     /// @param member its name in the group
     public record Told(String peer, String member, MemberReport report) {}
 
     /// @param group see [Founding#group]
     public static Reports of(ClusterView network, String group) {
+        String self = network.self().toString();
         return new Reports(network.neighbours().stream()
+                .filter(one -> !one.peer().equals(self))
                 .flatMap(one -> one
                         .report()
                         .filter(report -> report.group().equals(group))
@@ -30,6 +33,28 @@ public record Reports(List<Told> all) {
 
     public Optional<Told> leader() {
         return all.stream().filter(one -> one.report().state() == State.LEADS).findFirst();
+    }
+
+    /// The names of all that report, and this node's own.
+    public List<String> heard(String own) {
+        return Stream.concat(Stream.of(own), all.stream().map(Told::member)).toList();
+    }
+
+    /// The names of those that take themselves for members, and have no leader.
+    public List<String> waiting() {
+        return all.stream()
+                .filter(one -> one.report().state() == State.WAITS)
+                .map(Told::member)
+                .toList();
+    }
+
+    /// The peer ids of the voters that run with another journal than the one that has the vote.
+    public List<String> withoutJournal(Configuration known) {
+        List<String> voters = known.voters().stream().map(Peers::node).toList();
+        return all.stream()
+                .filter(one -> voters.contains(one.peer()) && !known.votes(one.member()))
+                .map(Told::peer)
+                .toList();
     }
 
     /// Who says that it belongs to the group, the leader first.

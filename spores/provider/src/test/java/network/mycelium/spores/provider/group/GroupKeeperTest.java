@@ -209,6 +209,7 @@ class GroupKeeperTest {
                         .isPresent());
         nodes.awaitVoters(3);
         assertThat(nodes.leader().keeper.members()).extracting(PeerId::toString).contains(hurt.id.toString());
+        assertThat(stores(hurt)).anyMatch(name -> name.startsWith("primary-") && name.contains(before));
     }
 
     private static void damage(Node node) throws Exception {

@@ -3,6 +3,8 @@ package network.mycelium.spores.provider.group;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
+import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.core.raft.RaftConfig;
 import network.mycelium.spores.core.raft.membership.Configuration;
@@ -29,6 +32,8 @@ import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
 import network.mycelium.spores.provider.surroundings.MemberReport;
+import network.mycelium.storage.StorageException;
+import network.mycelium.storage.Stores;
 import network.mycelium.storage.provider.stores.TestStores;
 import network.mycelium.testing.Seeds;
 
@@ -62,6 +67,10 @@ final class TestNodes implements AutoCloseable {
         private TestStores stores;
         private Thread thread;
         GroupKeeper keeper;
+        /// Whether only logs that exist can be opened.
+        volatile boolean full;
+        /// What the others see in place of this node's present report.
+        volatile Optional<MemberReport> outdated = Optional.empty();
 
         private Node(int number) {
             byte[] key = new byte[36];
@@ -83,7 +92,7 @@ final class TestNodes implements AutoCloseable {
             stores = TestStores.in(home(), BUNDLE);
             var kept = new GroupKeeper(
                     this,
-                    new GroupLogs(stores.stores(), stores.admin(), BUNDLE, SALTS, saved()),
+                    new GroupLogs(limited(stores.stores()), stores.admin(), BUNDLE, SALTS, saved()),
                     (group, name, log) -> Group.join(host, group, name, log, CONFIG, peer -> true),
                     new Membership(GRACE_MILLIS),
                     Duration.ofSeconds(2),
@@ -96,6 +105,23 @@ final class TestNodes implements AutoCloseable {
                 }
             });
             return this;
+        }
+
+        private Stores limited(Stores real) {
+            return (Stores) Proxy.newProxyInstance(
+                    Stores.class.getClassLoader(), new Class<?>[] {Stores.class}, (_, method, arguments) -> {
+                        if (full
+                                && method.getName().equals("log")
+                                && stores.admin().stores().stream()
+                                        .noneMatch(store -> store.name().equals(arguments[0]))) {
+                            throw new StorageException("the disk is full", null);
+                        }
+                        try {
+                            return method.invoke(real, arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getCause();
+                        }
+                    });
         }
 
         private synchronized void end(boolean inGoodOrder) throws InterruptedException {
@@ -177,7 +203,10 @@ final class TestNodes implements AutoCloseable {
                             "node" + node.number,
                             0,
                             "",
-                            there.report().map(MemberReport::text).flatMap(MemberReport::parse)));
+                            node.outdated
+                                    .or(there::report)
+                                    .map(MemberReport::text)
+                                    .flatMap(MemberReport::parse)));
                 }
             }
             return heard;
@@ -250,14 +279,18 @@ final class TestNodes implements AutoCloseable {
     }
 
     void put(String key, String value) throws Exception {
+        commit(new Transaction.Operation.Put(key, value.getBytes(UTF_8), false));
+    }
+
+    void delete(String key) throws Exception {
+        commit(new Transaction.Operation.Delete(Range.of(key)));
+    }
+
+    private void commit(Transaction.Operation operation) throws Exception {
         if (session == 0) {
             session = ((Done) submit(new Command.Open(600_000))).revision();
         }
-        submit(new Command.Commit(
-                session,
-                ++sequence,
-                sequence,
-                Transaction.of(new Transaction.Operation.Put(key, value.getBytes(UTF_8), false))));
+        submit(new Command.Commit(session, ++sequence, sequence, Transaction.of(operation)));
     }
 
     /// What the group says is newest.

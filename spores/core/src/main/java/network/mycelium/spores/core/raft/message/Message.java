@@ -13,6 +13,7 @@ import network.mycelium.spores.core.raft.membership.Configuration;
 /// | [Append] | leader | members | [AppendResponse], when the entries are synced |
 /// | [SnapshotChunk] | leader | a member whose next entry is gone | [SnapshotResponse]; at its end [AppendResponse] |
 /// | [TimeoutNow] | leader | its successor | it stands for election |
+/// | [Removed] | leader | a former member | none |
 public sealed interface Message {
     /// The sender's term; of a pre-vote, the one that it would have.
     long term();
@@ -28,9 +29,10 @@ public sealed interface Message {
     /// @param commit what the follower is known to have and is committed
     /// @param round grows with each heartbeat to all; 0 for one that wants no answer
     /// @param leaderCommit what the leader has committed; 0 from a version that does not send it
-    record Heartbeat(long term, long commit, long round, long leaderCommit) implements Message {
+    /// @param timeout the election timeout that the leader has measured, in milliseconds; 0 from such a version
+    record Heartbeat(long term, long commit, long round, long leaderCommit, long timeout) implements Message {
         public Heartbeat(long term, long commit, long round) {
-            this(term, commit, round, 0);
+            this(term, commit, round, 0, 0);
         }
     }
 
@@ -71,4 +73,7 @@ public sealed interface Message {
     record SnapshotResponse(long term, long index, int next) implements Message {}
 
     record TimeoutNow(long term) implements Message {}
+
+    /// @param index of a committed entry of this term, as of which the receiver is not a member
+    record Removed(long term, long index) implements Message {}
 }

@@ -8,6 +8,7 @@ import network.mycelium.spores.core.raft.message.Message.Append;
 import network.mycelium.spores.core.raft.message.Message.AppendResponse;
 import network.mycelium.spores.core.raft.message.Message.Heartbeat;
 import network.mycelium.spores.core.raft.message.Message.HeartbeatResponse;
+import network.mycelium.spores.core.raft.message.Message.Removed;
 import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.message.Message.SnapshotResponse;
 import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
@@ -25,7 +26,7 @@ public final class MessageCodec {
             case VoteRequest m ->
                 out.message(1, numbers(m.term(), m.lastIndex(), m.lastTerm(), bit(m.pre()), bit(m.transfer())));
             case VoteResponse m -> out.message(2, numbers(m.term(), bit(m.pre()), bit(m.granted())));
-            case Heartbeat m -> out.message(3, numbers(m.term(), m.commit(), m.round(), m.leaderCommit()));
+            case Heartbeat m -> out.message(3, numbers(m.term(), m.commit(), m.round(), m.leaderCommit(), m.timeout()));
             case HeartbeatResponse m -> out.message(4, numbers(m.term(), m.round(), m.next(), m.lastTerm()));
             case Append m -> {
                 ProtoWriter append = numbers(m.term(), m.previousIndex(), m.previousTerm(), m.commit());
@@ -42,6 +43,7 @@ public final class MessageCodec {
                                 .bytes(8, m.data()));
             case SnapshotResponse m -> out.message(8, numbers(m.term(), m.index(), m.next()));
             case TimeoutNow m -> out.message(9, numbers(m.term()));
+            case Removed m -> out.message(10, numbers(m.term(), m.index()));
         };
         return body.toBytes();
     }
@@ -78,13 +80,13 @@ public final class MessageCodec {
     /// @throws IllegalArgumentException if the bytes are no message
     public static Message decode(byte[] bytes) {
         var message = new Fields(bytes);
-        int kind = message.only("a message", 1, 9);
+        int kind = message.only("a message", 1, 10);
         var in = new Fields(message.bytes(kind));
         long term = in.positive(1);
         return switch (kind) {
             case 1 -> new VoteRequest(term, in.positive(2), in.positive(3), in.flag(4), in.flag(5));
             case 2 -> new VoteResponse(term, in.flag(2), in.flag(3));
-            case 3 -> new Heartbeat(term, in.positive(2), in.positive(3), in.positive(4));
+            case 3 -> new Heartbeat(term, in.positive(2), in.positive(3), in.positive(4), in.positive(5));
             case 4 -> new HeartbeatResponse(term, in.positive(2), in.positive(3), in.positive(4));
             case 5 -> new Append(term, in.positive(2), in.positive(3), in.all(5, MessageCodec::entry), in.positive(4));
             case 6 -> new AppendResponse(term, in.flag(2), in.positive(3), in.positive(4), in.positive(5));
@@ -99,7 +101,8 @@ public final class MessageCodec {
                         place(in, 6),
                         in.bytes(8));
             case 8 -> new SnapshotResponse(term, in.positive(2), place(in, 3));
-            default -> new TimeoutNow(term);
+            case 9 -> new TimeoutNow(term);
+            default -> new Removed(term, in.positive(2));
         };
     }
 

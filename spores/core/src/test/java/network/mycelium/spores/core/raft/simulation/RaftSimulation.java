@@ -219,7 +219,9 @@ final class RaftSimulation {
             run(scenario.end());
             faults.healAll();
             stopClients();
-            run(config.electionTimeout().multipliedBy(10));
+            // The messages that a pause has held back lengthen the timeouts first.
+            run(config.electionTimeout());
+            run(electionTimeout().multipliedBy(9));
             checkConverged();
             if (!rollsBack && nodes.stream().anyMatch(node -> node.rollbacksSeen > 0)) {
                 throw new AssertionError("a rollback was reported, and there was none");
@@ -228,6 +230,12 @@ final class RaftSimulation {
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "\nin the scenario\n" + scenario, e);
         }
+    }
+
+    /// The longest that any node has now.
+    private Duration electionTimeout() {
+        return Duration.ofMillis(
+                nodes.stream().mapToLong(SimulatedNode::electionMillis).max().orElseThrow());
     }
 
     /// All members have the same state, and a command comes about.

@@ -142,6 +142,10 @@ final class SimulatedNode implements Raft.Output {
         return raft.status();
     }
 
+    long electionMillis() {
+        return raft.electionMillis();
+    }
+
     Registers state() {
         return state;
     }
