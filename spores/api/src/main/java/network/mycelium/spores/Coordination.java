@@ -19,11 +19,11 @@ import org.osgi.annotation.versioning.ProviderType;
 ///
 /// Begin your keys with your capability's name and a slash.
 ///
-/// Thread-safe. Calls block, [#TIMEOUT] at most if nothing else is asked for; an interrupt
-/// ends them, and stays set.
+/// Thread-safe. Calls block for up to a minute while the group has a leader, and for about [#TIMEOUT] while it has
+/// none; [#within] sets an exact limit. An interrupt ends a call, and stays set.
 @ProviderType
 public interface Coordination {
-    /// How long a call waits for the group, which takes a second to choose another leader when it lost one.
+    /// How long a call waits for a group without a leader. Measured delays lengthen it.
     Duration TIMEOUT = Duration.ofSeconds(10);
 
     /// The same service with another time-out.
@@ -107,7 +107,8 @@ public interface Coordination {
 
     /// Opens a session. Close it when it is not needed any more.
     ///
-    /// @param life how long it outlives this node when that dies or is cut off, about: 1 s to a day
+    /// @param life how long it outlives this node when that dies or is cut off, about: 1 s to a day. In a slow
+    ///     group, a shorter session is lengthened to at most 45 s
     Session open(Duration life) throws CoordinationException;
 
     /// Who holds a lock, or won an election. The key's value is what the holder said of itself, and its `created`

@@ -88,7 +88,7 @@ class FencesTest {
 
             assertThatThrownBy(() -> decided(() -> first.acquire("job")))
                     .as("fences of whoever gave them before must have ended")
-                    .hasMessageContaining("3600 s");
+                    .hasMessageContaining("10800 s");
             nodes.term = SHORT;
             awaitFences(nodes, 5, 0);
             awaitFences(nodes, 2, 0);

@@ -16,8 +16,8 @@ public interface Fencing {
     /// `COMPONENT/INSTANCE`, so that the component itself finds its token by [#held].
     String COMPONENT = "component/";
 
-    /// Takes a fence, which is renewed until it is closed or lost. Blocks until the authority has answered, for ten
-    /// seconds at most.
+    /// Takes a fence, which is renewed until it is closed or lost. Blocks until the authority has answered, for a
+    /// minute at most.
     ///
     /// @param name what must be done once: 1 to 200 letters, digits and `. _ - /`; the same on all nodes
     /// @throws FencingException if it cannot be had now

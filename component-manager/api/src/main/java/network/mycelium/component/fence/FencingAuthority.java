@@ -1,6 +1,7 @@
 package network.mycelium.component.fence;
 
 import java.time.Duration;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// Grants the fences of a network. A component that can decide for all nodes registers this service on each of them,
@@ -35,6 +36,17 @@ public interface FencingAuthority {
     /// @return whether the grant still holds; false for one that ended or was taken back
     /// @throws FencingException UNAVAILABLE if that is not known now
     boolean renew(Grant grant) throws FencingException;
+
+    /// As [#renew], for a holder that accepts another term, up to [FenceTerm#longest].
+    ///
+    /// The authority keeps its promise for the term of the given grant as well. So a holder passes a grant with a
+    /// shorter term only when it no longer relies on a longer one.
+    ///
+    /// @return the grant with the term that holds from now; empty for one that ended or was taken back
+    /// @since 1.4
+    default Optional<Grant> extend(Grant grant) throws FencingException {
+        return renew(grant) ? Optional.of(grant) : Optional.empty();
+    }
 
     /// Takes back what its holder needs no more. Does nothing if it ended already.
     ///

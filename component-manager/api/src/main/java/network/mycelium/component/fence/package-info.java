@@ -2,7 +2,7 @@
 /// [Fencing][network.mycelium.component.fence.Fencing]; who grants them to a network is a
 /// [FencingAuthority][network.mycelium.component.fence.FencingAuthority].
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 package network.mycelium.component.fence;
 
 import org.osgi.annotation.bundle.Export;

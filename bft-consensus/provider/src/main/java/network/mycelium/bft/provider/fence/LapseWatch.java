@@ -1,5 +1,6 @@
 package network.mycelium.bft.provider.fence;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,12 +38,17 @@ public final class LapseWatch {
             Sign last = signs.get(grant.fence());
             if (last == null || last.since() != grant.since()) {
                 signs.put(grant.fence(), new Sign(grant.since(), nanos.getAsLong()));
-            } else if (nanos.getAsLong() - last.seen() >= term.get().toNanos()) {
+            } else if (nanos.getAsLong() - last.seen() >= termOf(grant).toNanos()) {
                 // Said again after another term, should it get lost.
                 signs.put(grant.fence(), new Sign(grant.since(), nanos.getAsLong()));
                 var _ = requests.apply(new Lapse(grant.fence(), grant.since()));
             }
         }
         signs.keySet().retainAll(held);
+    }
+
+    /// The grant without a holder is the quiet period. It outlasts the leases that a slow primary spore has lengthened.
+    private Duration termOf(Grant grant) {
+        return grant.holder().isEmpty() ? term.longest() : term.get();
     }
 }

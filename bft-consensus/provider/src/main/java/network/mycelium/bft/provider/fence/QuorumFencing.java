@@ -11,6 +11,7 @@ import network.mycelium.bft.core.ledger.Operation.Release;
 import network.mycelium.bft.core.ledger.Operation.Renew;
 import network.mycelium.bft.core.ledger.Outcome;
 import network.mycelium.bft.core.ledger.Outcome.Code;
+import network.mycelium.bft.provider.request.Requests;
 import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority;
@@ -27,7 +28,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// Grants a network's fences by its validators. A fence is in their ledger, so it outlives this object.
 @Component
 public final class QuorumFencing implements FencingAuthority {
-    private static final int SECONDS = 8;
+    private static final long SECONDS = Requests.TIMEOUT.toSeconds();
 
     private final ReplicatedLedger consensus;
     private final Key self;
@@ -91,7 +92,7 @@ public final class QuorumFencing implements FencingAuthority {
                         Kind.HELD,
                         ("Fencing leases are granted %d s after the validators started, when all earlier"
                                         + " leases have expired.")
-                                .formatted(term.get().toSeconds()));
+                                .formatted(term.longest().toSeconds()));
             case HELD -> throw new FencingException(Kind.HELD, "%s was just granted to another node.".formatted(name));
             default ->
                 throw new FencingException(

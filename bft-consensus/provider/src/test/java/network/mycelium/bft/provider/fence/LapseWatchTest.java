@@ -51,7 +51,9 @@ class LapseWatchTest {
     void a_fence_lapses_a_whole_term_after_its_last_sign() {
         ask(9, new Acquire("job", 1));
         watch.look(ledger);
-        pass(TERM);
+        pass(3 * TERM - 1);
+        assertThat(said).as("the quiet period lasts for the longest term").isEmpty();
+        pass(1);
         assertThat(said)
                 .containsExactly(new Lapse("", ledger.fences().getFirst().since()));
         ask(0, said.getFirst());

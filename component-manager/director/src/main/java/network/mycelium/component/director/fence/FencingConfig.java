@@ -13,7 +13,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
     int MAX_TERM = 600;
 
     @AttributeDefinition(
-            description = "Seconds after which a fencing lease that is not renewed goes to another node; must be equal"
+            description = "Seconds after which a fencing lease that is not renewed goes to another node, up to three"
+                    + " times as long while the primary spore is slow; must be equal"
                     + " on all members; change it only while nothing is directed with --once; 6 to 600",
             min = "" + MIN_TERM,
             max = "" + MAX_TERM)

@@ -15,14 +15,16 @@ final class HeldFence implements Fence {
     /// How often it is asked for another term in each.
     private static final int RENEWALS = 6;
 
-    private final Grant grant;
     private final String authority;
     private final LongSupplier clock;
     private final Consumer<HeldFence> release;
     private final Optional<Path> file;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     /// Guarded by this, as all that follows.
-    private long asked;
+    private Grant grant;
+
+    private long end;
+    private long renewalDue;
 
     private boolean over;
     private boolean asking;
@@ -41,13 +43,22 @@ final class HeldFence implements Fence {
             Optional<Path> file) {
         this.grant = grant;
         this.authority = authority;
-        this.asked = asked;
+        this.end = end(grant, asked);
+        this.renewalDue = renewalDue(grant, asked);
         this.clock = clock;
         this.release = release;
         this.file = file;
     }
 
-    Grant grant() {
+    private static long end(Grant grant, long asked) {
+        return asked + grant.term().toNanos() / 3 * 2;
+    }
+
+    private static long renewalDue(Grant grant, long asked) {
+        return asked + grant.term().toNanos() / RENEWALS;
+    }
+
+    synchronized Grant grant() {
         return grant;
     }
 
@@ -57,12 +68,12 @@ final class HeldFence implements Fence {
 
     @Override
     public String name() {
-        return grant.name();
+        return grant().name();
     }
 
     @Override
     public long token() {
-        return grant.token();
+        return grant().token();
     }
 
     @Override
@@ -74,7 +85,7 @@ final class HeldFence implements Fence {
 
     /// When it ends, by the clock.
     synchronized long endNanos() {
-        return asked + grant.term().toNanos() / 3 * 2;
+        return end;
     }
 
     @Override
@@ -84,16 +95,22 @@ final class HeldFence implements Fence {
 
     /// Whether another term is to be asked for now; the caller then does, and tells [#answered].
     synchronized boolean beginRenewal() {
-        boolean due = !asking && clock.getAsLong() - asked >= grant.term().toNanos() / RENEWALS;
+        boolean due = !asking && clock.getAsLong() - renewalDue >= 0;
         asking |= due;
         return due;
     }
 
-    /// @param renewed whether there is another term from when it was asked for
-    synchronized void answered(boolean renewed, long askedAt) {
+    /// @param renewed the grant with its term from when it was asked for; empty if there is none
+    synchronized void answered(Optional<Grant> renewed, long asked) {
         asking = false;
-        if (renewed && isHeld()) {
-            asked = askedAt;
+        if (renewed.isEmpty() || !isHeld()) {
+            return;
+        }
+        renewalDue = renewalDue(renewed.get(), asked);
+        // The end never moves back, and a shorter term is accepted only once it covers that end.
+        if (end(renewed.get(), asked) - end >= 0) {
+            grant = renewed.get();
+            end = end(grant, asked);
         }
     }
 

@@ -36,8 +36,8 @@ final class HeldFences {
     /// Between two looks at who grants.
     private static final Duration CHOICE = Duration.ofSeconds(1);
 
-    /// For how long somebody who asks for a fence waits.
-    private static final Duration ANSWER = Duration.ofSeconds(10);
+    /// For how long somebody who asks for a fence waits. An authority without a majority fails sooner by itself.
+    private static final Duration ANSWER = Duration.ofMinutes(1);
 
     private final Supplier<Choice> choice;
     private final EpochFile epochs;
@@ -232,10 +232,10 @@ final class HeldFences {
 
     private void renew(FencingAuthority authority, HeldFence fence) {
         long asked = clock.getAsLong();
-        boolean renewed = false;
+        Optional<Grant> renewed = Optional.empty();
         try {
-            renewed = authority.renew(fence.grant());
-            if (!renewed) {
+            renewed = authority.extend(fence.grant());
+            if (renewed.isEmpty()) {
                 end(fence, authority.name() + " no longer grants it to this node");
             }
         } catch (FencingException | RuntimeException e) {

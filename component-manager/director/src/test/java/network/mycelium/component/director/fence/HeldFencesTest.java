@@ -324,4 +324,33 @@ class HeldFencesTest {
             assertThatThrownBy(() -> fences.acquire(bad)).hasMessageContaining("Invalid fence name");
         }
     }
+
+    @Test
+    void a_longer_term_outlasts_a_longer_outage() throws Exception {
+        Fence fence = fences.acquire("x");
+        primary.term = TestAuthority.TERM.multipliedBy(3);
+        live(5);
+        primary.answers = false;
+        int term = (int) TestAuthority.TERM.toSeconds();
+        live(term);
+        assertThat(fence.isHeld()).isTrue();
+        live(term);
+        assertThat(fence.isHeld()).isFalse();
+    }
+
+    @Test
+    void a_shorter_term_is_accepted_only_once_it_covers_what_the_holder_relies_on() throws Exception {
+        Fence fence = fences.acquire("x");
+        primary.term = TestAuthority.TERM.multipliedBy(3);
+        live(5);
+        primary.term = TestAuthority.TERM;
+        live(8);
+        for (int second = 0; second < 30; second++) {
+            live(1);
+            assertThat(fence.left())
+                    .isPositive()
+                    .isLessThanOrEqualTo(primary.passed.multipliedBy(2).dividedBy(3));
+        }
+        assertThat(primary.passed).isEqualTo(TestAuthority.TERM);
+    }
 }

@@ -3,6 +3,7 @@ package network.mycelium.component.director.fence;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.component.fence.FencingAuthority;
 import network.mycelium.component.fence.FencingException;
 import network.mycelium.component.fence.FencingException.Kind;
@@ -17,6 +18,10 @@ final class TestAuthority implements FencingAuthority {
     boolean answers = true;
     boolean renews = true;
     int renewals;
+    /// The term that renewals grant, and the one that the holder last passed.
+    Duration term = TERM;
+
+    Duration passed = TERM;
     /// What happens while it is asked.
     Runnable meanwhile = () -> {};
     private long number;
@@ -52,6 +57,14 @@ final class TestAuthority implements FencingAuthority {
         answer();
         renewals++;
         return renews && grant.equals(granted.get(grant.name()));
+    }
+
+    @Override
+    public Optional<Grant> extend(Grant grant) throws FencingException {
+        passed = grant.term();
+        return renew(new Grant(grant.name(), grant.epoch(), grant.number(), TERM))
+                ? Optional.of(new Grant(grant.name(), grant.epoch(), grant.number(), term))
+                : Optional.empty();
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.core.store.Command;
@@ -27,15 +28,19 @@ import network.mycelium.spores.provider.client.Answer.Refusal;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
 import network.mycelium.spores.provider.client.Request.Submit;
+import network.mycelium.spores.provider.raft.Group;
+import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
+import network.mycelium.support.driver.EventLoop;
 
 /// Finds the node that can answer, and asks until one does or the time is over: the leader that was heard of
 /// last, this node, then the others. What is asked may be done more than once, so it must not matter.
 ///
 /// Thread-safe; calls block.
 final class Caller {
-    /// For the first answer; twice as long for each round after it, while that is within the time that is left.
-    private static final Duration ATTEMPT = Duration.ofSeconds(1);
+    /// How often a waiting request checks who leads.
+    private static final Duration CHECK = Duration.ofMillis(100);
+
     /// Between two rounds, about as long as an election takes a few of.
     private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -45,8 +50,10 @@ final class Caller {
     private final Host host;
     private final PrimaryGroup primary;
     private final Server here;
-    private final DialPause dials = new DialPause(System.nanoTime());
-    private final CommitBatcher batcher = new CommitBatcher(this::call, BATCH_DELAY, System::nanoTime);
+    private final DialPause dials;
+    private final CommitBatcher batcher;
+    private final GroupDelays delays;
+    private final boolean failsFast;
     private volatile Optional<PeerId> leader = Optional.empty();
 
     /// @param here asked without a stream
@@ -54,6 +61,38 @@ final class Caller {
         this.host = host;
         this.primary = primary;
         this.here = here;
+        this.dials = new DialPause(System.nanoTime());
+        this.batcher = new CommitBatcher(this::call, BATCH_DELAY, System::nanoTime);
+        this.delays =
+                new GroupDelays(() -> primary.here().map(Group::electionTimeout).orElse(Duration.ZERO), EventLoop::now);
+        this.failsFast = false;
+    }
+
+    private Caller(Caller original) {
+        this.host = original.host;
+        this.primary = original.primary;
+        this.here = original.here;
+        this.dials = original.dials;
+        this.batcher = original.batcher;
+        this.delays = original.delays;
+        this.failsFast = true;
+    }
+
+    /// A caller whose requests fail once the group has had no leader for about [Coordination#TIMEOUT].
+    Caller failingFast() {
+        return new Caller(this);
+    }
+
+    GroupDelays delays() {
+        return delays;
+    }
+
+    /// The leader that this node's member follows or is.
+    private Optional<String> followed() {
+        return primary.here()
+                .filter(group -> group.stopped().isEmpty())
+                .map(group -> Peers.node(group.status().leader()))
+                .filter(peer -> !peer.isEmpty());
     }
 
     /// @param sent when the request was sent that was answered: what it did came later
@@ -133,7 +172,11 @@ final class Caller {
         private final long end;
         private final Deque<PeerId> round = new ArrayDeque<>();
         private final Set<PeerId> asked = new LinkedHashSet<>();
-        private Duration attempt = ATTEMPT;
+        /// How long there may be no leader, and when this node or another one last knew of one.
+        private final Duration leaderless;
+
+        private long leaderKnown = System.nanoTime();
+        private Duration attempt;
         private String why = "";
         /// Whether a node may have done it though it did not answer.
         private boolean unsure;
@@ -144,9 +187,8 @@ final class Caller {
             this.request = request;
             this.message = message;
             this.end = end;
-            if (request instanceof Poll poll) {
-                attempt = attempt.plusMillis(poll.millis());
-            }
+            this.attempt = delays.attempt(message.length).plusMillis(request instanceof Poll poll ? poll.millis() : 0);
+            this.leaderless = Coordination.TIMEOUT.plus(attempt).plus(delays.lease());
         }
 
         Answer run() throws CoordinationException {
@@ -154,7 +196,7 @@ final class Caller {
             Optional<PeerId> known = needsLeader(request) ? leader : Optional.empty();
             boolean listed = known.isEmpty();
             known.ifPresentOrElse(round::add, this::begin);
-            for (boolean first = true; first || left().isPositive(); first = false) {
+            for (boolean first = true; first || left().isPositive() && !isHopeless(); first = false) {
                 PeerId next = round.poll();
                 if (next != null) {
                     asked.add(next);
@@ -177,6 +219,13 @@ final class Caller {
 
         private Duration left() {
             return Duration.ofNanos(end - System.nanoTime());
+        }
+
+        private boolean isHopeless() {
+            if (followed().isPresent()) {
+                leaderKnown = System.nanoTime();
+            }
+            return failsFast && System.nanoTime() - leaderKnown >= leaderless.toNanos();
         }
 
         private void begin() {
@@ -244,6 +293,9 @@ final class Caller {
                 default -> {
                     if (needsLeader(request)) {
                         leader = Optional.of(server);
+                        if (message.length <= CommitBatcher.MAX_BYTES) {
+                            delays.responded(Duration.ofNanos(System.nanoTime() - sent));
+                        }
                     }
                     yield Optional.of(answer);
                 }
@@ -263,6 +315,7 @@ final class Caller {
             }
             try {
                 PeerId next = PeerId.parse(name.replaceFirst("#.*", ""));
+                leaderKnown = System.nanoTime();
                 if (!asked.contains(next)) {
                     leader = Optional.of(next);
                     round.remove(next);
@@ -273,22 +326,42 @@ final class Caller {
             }
         }
 
-        /// Waits no longer than for an attempt, whatever the stream is held up by.
         private Answer attempt(PeerId server) throws IOException, CoordinationException {
-            Duration limit = attempt.compareTo(left()) < 0 ? attempt : left();
-            Future<Answer> exchange = send(server, limit);
+            Future<Answer> exchange = send(server, left());
             try {
-                return exchange.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                return await(server, exchange);
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
             } catch (TimeoutException e) {
                 exchange.cancel(true);
-                throw new IOException("no response within " + limit.toMillis() + " ms", e);
+                throw new IOException(
+                        "no response within " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sent) + " ms", e);
             } catch (InterruptedException e) {
                 exchange.cancel(true);
                 Thread.currentThread().interrupt();
                 unsure = true;
                 throw failed("the call was interrupted");
+            }
+        }
+
+        /// Raft has better knowledge than a timer: the leader that this node's member follows is waited for as long as
+        /// the caller waits, and is given up as soon as there is another one.
+        private Answer await(PeerId server, Future<Answer> exchange)
+                throws ExecutionException, InterruptedException, TimeoutException {
+            Optional<String> target = Optional.of(server.toString());
+            Optional<String> before = followed();
+            for (Duration step = needsLeader(request) ? CHECK : attempt; ; step = CHECK) {
+                try {
+                    return exchange.get(Math.min(step.toNanos(), left().toNanos()), TimeUnit.NANOSECONDS);
+                } catch (TimeoutException e) {
+                    Optional<String> now = followed();
+                    boolean awaited = server.equals(host.id()) || now.equals(target);
+                    boolean replaced = needsLeader(request) && now.isPresent() && !now.equals(before);
+                    boolean late = System.nanoTime() - sent >= attempt.toNanos();
+                    if (!left().isPositive() || isHopeless() || !awaited && (replaced || late)) {
+                        throw e;
+                    }
+                }
             }
         }
 

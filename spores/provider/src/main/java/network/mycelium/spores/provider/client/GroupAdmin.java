@@ -63,6 +63,9 @@ public interface GroupAdmin {
     /// @param to the beginning of its name; empty for any
     GroupState transfer(String to, Duration patience) throws CoordinationException;
 
+    /// How long a lease has to be to outlast the group's measured delays; zero if the group is fast. Does not block.
+    Duration leaseTime();
+
     /// Raises the revision, so that fencing tokens keep growing after a restore from a backup.
     void advance(long revision, Duration patience) throws CoordinationException;
 }

@@ -41,6 +41,13 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
     private static final Duration LONGEST = Duration.ofDays(1);
     private static final Duration LONGEST_TTL = Duration.ofDays(36_525);
 
+    /// For a call without a timeout of its own, while the group has a leader.
+    private static final Duration SLOW_TIMEOUT = Duration.ofMinutes(1);
+
+    /// Waits for as long as it is asked to, as does its shared session.
+    private final Caller exact;
+
+    private final SharedSession exactShared;
     private final Caller caller;
     private final SharedSession shared;
     private final ReadCache cache;
@@ -55,16 +62,20 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
 
     /// @param server answers others, and this node where it is a member
     GroupCoordination(Host host, PrimaryGroup primary, Server server) {
-        this.caller = new Caller(host, primary, server);
+        this.exact = new Caller(host, primary, server);
+        this.exactShared = new SharedSession(exact);
+        this.caller = exact.failingFast();
         this.shared = new SharedSession(caller);
         this.cache = new ReadCache();
-        this.timeout = TIMEOUT;
+        this.timeout = SLOW_TIMEOUT;
         this.offer = host.handle(Server.PROTOCOL, server);
     }
 
     private GroupCoordination(GroupCoordination original, Duration timeout) {
-        this.caller = original.caller;
-        this.shared = original.shared;
+        this.exact = original.exact;
+        this.exactShared = original.exactShared;
+        this.caller = exact;
+        this.shared = exactShared;
         this.cache = original.cache;
         this.timeout = timeout;
         this.offer = original.offer;
@@ -170,6 +181,13 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
         if (life.compareTo(SHORTEST) < 0 || life.compareTo(LONGEST) > 0) {
             throw new CoordinationException(Kind.INVALID, "a session timeout must be 1 s to a day, not " + life);
         }
-        return RenewedSession.start(this, Transactions.open(caller, life, timeout));
+        Duration needed = leaseTime();
+        return RenewedSession.start(
+                this, Transactions.open(caller, life.compareTo(needed) < 0 ? needed : life, timeout));
+    }
+
+    @Override
+    public Duration leaseTime() {
+        return caller.delays().lease();
     }
 }

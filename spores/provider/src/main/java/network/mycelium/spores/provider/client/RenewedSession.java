@@ -3,10 +3,13 @@ package network.mycelium.spores.provider.client;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Lock;
@@ -48,7 +51,7 @@ final class RenewedSession implements Session {
                 if (pause.isPositive()) {
                     Thread.sleep(pause);
                 } else {
-                    renew(third);
+                    renew(left());
                 }
             }
         } catch (InterruptedException e) {
@@ -108,7 +111,7 @@ final class RenewedSession implements Session {
     /// Does a transaction now, or as soon as the group is reached.
     void owe(Transaction transaction) {
         if (!left().isZero()) {
-            uninterrupted(() -> transactions.commit(transaction, coordination.timeout()), () -> owed.add(transaction));
+            uninterrupted(() -> transactions.commit(transaction, releaseTimeout()), () -> owed.add(transaction));
         }
     }
 
@@ -117,8 +120,13 @@ final class RenewedSession implements Session {
         if (!left().isZero()) {
             thread.interrupt();
             // Else it ends by its time.
-            uninterrupted(() -> transactions.close(coordination.timeout()), () -> {});
+            uninterrupted(() -> transactions.close(releaseTimeout()), () -> {});
         }
+    }
+
+    /// A release cannot be interrupted and happens by itself in the end, so it does not wait for a slow group.
+    private Duration releaseTimeout() {
+        return Collections.min(List.of(coordination.timeout(), Coordination.TIMEOUT));
     }
 
     /// A request to the group.

@@ -74,7 +74,10 @@ final class Server implements ProtocolHandler, MetricSource {
     private static final Duration MAX_WATCH_LAG = Duration.ofSeconds(5);
 
     private static final long MAX_LIFE_MILLIS = TimeUnit.DAYS.toMillis(1) + Transactions.STEP.toMillis();
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    /// For each read and write.
+    private static final Duration STREAM_TIMEOUT = Duration.ofSeconds(10);
+    /// Only guards against a hang: callers have their own timeouts, and a leader without a majority fails its requests.
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final long LOOK_MILLIS = 500;
 
     private final PrimaryGroup primary;
@@ -83,7 +86,7 @@ final class Server implements ProtocolHandler, MetricSource {
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
     private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
                     PROTOCOL,
-                    TIMEOUT,
+                    STREAM_TIMEOUT,
                     new MessageCodec<>(MAX_REQUEST, Messages::encode, Messages::request),
                     new MessageCodec<>(MAX_ANSWER, Messages::encode, Messages::answer))
             .trafficClass(TrafficClass.CONTROL);

@@ -9,7 +9,8 @@ import network.mycelium.spores.Transaction.Outcome;
 /// A session for transactions that nobody opened one for: it is only there so that they are done once. It opens
 /// with the first of them, and nobody renews it, so a node that writes nothing says nothing.
 final class SharedSession {
-    private static final Duration LIFE = Duration.ofMinutes(1);
+    /// For so long after its last use, a session serves another call.
+    private static final Duration SPARE = Duration.ofSeconds(30);
 
     private final Caller caller;
     /// Guarded by this; null until one is needed.
@@ -39,8 +40,7 @@ final class SharedSession {
     /// One that lives for the whole call.
     private synchronized Transactions open(Duration patience) throws CoordinationException {
         if (session == null || session.left().compareTo(patience) <= 0) {
-            Duration life = patience.multipliedBy(2).compareTo(LIFE) > 0 ? patience.multipliedBy(2) : LIFE;
-            session = Transactions.open(caller, life, patience);
+            session = Transactions.open(caller, patience.plus(SPARE), patience);
         }
         return session;
     }

@@ -27,7 +27,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `spore:` commands on the state of all spores and on Raft leadership.
 @Component
 public final class GroupCommands implements CommandGroup {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final NetworkIdentity identity;
     private final List<SporeSource> sources = new CopyOnWriteArrayList<>();

@@ -39,7 +39,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// `spore:` commands on the members of the group.
 @Component
 public final class MemberCommands implements CommandGroup {
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int FEWEST_VOTERS = 3;
     private static final Range REMOVED = Range.prefix(SystemKeys.REMOVED);
 

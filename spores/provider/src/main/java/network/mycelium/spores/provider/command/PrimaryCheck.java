@@ -53,7 +53,7 @@ public final class PrimaryCheck implements HealthCheck {
             return List.of(new Problem(why, REMEDY));
         }
         try {
-            return problems(admin.state(TIMEOUT));
+            return problems(admin.state(TIMEOUT.plus(admin.leaseTime())));
         } catch (CoordinationException e) {
             return List.of(new Problem(e.getMessage(), REMEDY));
         }

@@ -20,7 +20,7 @@ import org.osgi.service.component.annotations.Reference;
 /// How full the primary spore is, and who leads, on the nodes that keep it.
 @Component
 public final class PrimaryMetrics implements MetricSource {
-    private static final int TIMEOUT_MILLIS = 500;
+    private static final int TIMEOUT_MILLIS = 5_000;
 
     private final PrimaryGroup primary;
 

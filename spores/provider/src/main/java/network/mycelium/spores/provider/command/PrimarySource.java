@@ -21,15 +21,20 @@ import org.osgi.service.component.annotations.Reference;
 /// The primary spore as a source of facts: keys and locks.
 @Component
 public final class PrimarySource implements SporeSource {
-    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private final Coordination coordination;
     private final GroupAdmin admin;
 
     @Activate
     public PrimarySource(@Reference Coordination coordination, @Reference GroupAdmin admin) {
-        this.coordination = coordination.within(TIMEOUT);
+        this.coordination = coordination;
         this.admin = admin;
+    }
+
+    /// Short, so that the other sources are shown soon if the group has no majority.
+    private Duration timeout() {
+        return TIMEOUT.plus(admin.leaseTime());
     }
 
     @Override
@@ -40,7 +45,7 @@ public final class PrimarySource implements SporeSource {
     @Override
     public State state() {
         try {
-            GroupState state = admin.state(TIMEOUT);
+            GroupState state = admin.state(timeout());
             if (!state.leader().isEmpty()) {
                 return new State(
                         "%d members, revision %d, %d of %d MiB"
@@ -53,7 +58,7 @@ public final class PrimarySource implements SporeSource {
             }
             return new State(
                     "read-only: no leader, %d voters".formatted(state.voters().size()),
-                    coordination.readStale(Range.of(""), 0).age());
+                    coordination.within(timeout()).readStale(Range.of(""), 0).age());
         } catch (CoordinationException e) {
             return new State(e.getMessage(), Optional.empty());
         }
@@ -67,9 +72,10 @@ public final class PrimarySource implements SporeSource {
     /// What is newest, or at least what the nearest member has.
     @Override
     public List<Statement> about(String name, Access caller) {
+        Coordination keys = coordination.within(timeout());
         for (boolean stale : List.of(false, true)) {
             try {
-                return about(name, new CallerRights(coordination, caller), new Pages(coordination, stale));
+                return about(name, new CallerRights(keys, caller), new Pages(keys, stale));
             } catch (CoordinationException e) {
                 if (e.kind() == CoordinationException.Kind.DENIED) {
                     return List.of(new Statement(e.getMessage(), Duration.ZERO));

@@ -14,11 +14,16 @@ final class HeldKey implements AutoCloseable {
     private final Duration term;
     private final Thread watch;
     private volatile long renewed = System.nanoTime();
+    /// The longest term that a renewal may promise. Guarded by this, as is the next field.
+    private Duration promise;
+
+    private boolean replacing;
 
     private HeldKey(Session session, String name, long number, Duration term) {
         this.session = session;
         this.number = number;
         this.term = term;
+        this.promise = term;
         this.watch = Thread.ofVirtual().name("fence " + name).unstarted(this::watch);
     }
 
@@ -47,6 +52,25 @@ final class HeldKey implements AutoCloseable {
 
     long number() {
         return number;
+    }
+
+    synchronized Duration promise() {
+        return promise;
+    }
+
+    /// Whether the caller is to move the key to a session with another term, and then to call [#endReplacing]. The key
+    /// may move even if that seems to fail, so no later renewal promises more than either session keeps.
+    synchronized boolean beginReplacing(Duration next) {
+        if (replacing || next.equals(promise) && next.equals(term)) {
+            return false;
+        }
+        replacing = true;
+        promise = next.compareTo(promise) < 0 ? next : promise;
+        return true;
+    }
+
+    synchronized void endReplacing() {
+        replacing = false;
     }
 
     /// Its holder has another term from now.

@@ -5,10 +5,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority;
@@ -26,6 +30,7 @@ import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Transaction.Outcome;
+import network.mycelium.spores.provider.client.GroupAdmin;
 import network.mycelium.spores.provider.group.PrimarySpore;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -39,6 +44,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 ///   each renewal is a heartbeat. The key's first revision is the lease's number.
 /// - Which epoch it is stands in a key, too. A greater one begins when the group does, when an operator forced another
 /// group, and when a node comes that has seen a greater one. Nothing is granted in its first term.
+/// - The term follows the measured delays. A lease gets another term when its key has moved to another session.
 /// - Leases outlive this object by one term, so that a new version of the component can renew them.
 @Component
 public final class PrimaryFencing implements FencingAuthority {
@@ -51,6 +57,7 @@ public final class PrimaryFencing implements FencingAuthority {
     private final String self;
     private final LongSupplier group;
     private final FenceTerm terms;
+    private final Supplier<Duration> needed;
     /// Of the fences that this node holds, by their names.
     private final Map<String, HeldKey> held = new ConcurrentHashMap<>();
     private volatile long epoch = 1;
@@ -64,17 +71,27 @@ public final class PrimaryFencing implements FencingAuthority {
             @Reference Host host,
             @Reference Coordination store,
             @Reference PrimarySpore spore,
+            @Reference GroupAdmin admin,
             @Reference FenceTerm terms) {
-        this(store, host.id().toString(), spore::epoch, terms);
+        this(store, host.id().toString(), spore::epoch, terms, admin::leaseTime);
     }
 
     /// @param self this node's peer id
     /// @param group epoch of the group that keeps the store
-    PrimaryFencing(Coordination store, String self, LongSupplier group, FenceTerm terms) {
+    /// @param needed see [GroupAdmin#leaseTime]
+    PrimaryFencing(Coordination store, String self, LongSupplier group, FenceTerm terms, Supplier<Duration> needed) {
         this.store = store;
         this.self = self;
         this.group = group;
         this.terms = terms;
+        this.needed = needed;
+    }
+
+    /// A multiple of the configured term, so that it seldom changes. Half a term covers a fast group's delays.
+    private Duration term() {
+        long configured = terms.get().toMillis();
+        long steps = Math.ceilDiv(needed.get().toMillis() + configured / 2, configured);
+        return Duration.ofMillis(Math.min(steps * configured, terms.longest().toMillis()));
     }
 
     @Override
@@ -114,7 +131,7 @@ public final class PrimaryFencing implements FencingAuthority {
             if (!holder.isEmpty()) {
                 throw heldBy(name, holder.getFirst());
             }
-            Duration term = terms.get();
+            Duration term = term();
             Session session = store.open(term);
             try {
                 Outcome outcome = session.commit(Transaction.when(
@@ -164,9 +181,9 @@ public final class PrimaryFencing implements FencingAuthority {
         }
         return new FencingException(
                 Kind.HELD,
-                ("Fencing leases are granted %d s after the primary spore started, when all"
+                ("Fencing leases are granted %d s after the primary spore started (%d s after it was forced), when all"
                                 + " earlier leases have expired.")
-                        .formatted(terms.get().toSeconds()));
+                        .formatted(terms.get().toSeconds(), terms.longest().toSeconds()));
     }
 
     private static FencingException heldBy(String name, KeyValue holder) {
@@ -197,7 +214,8 @@ public final class PrimaryFencing implements FencingAuthority {
     }
 
     private void begin(Begun before, long next) throws CoordinationException {
-        Duration term = terms.get();
+        // A forced group may lack the keys of leases that the earlier group had lengthened.
+        Duration term = group.getAsLong() > Math.max(1, before.group()) ? terms.longest() : terms.get();
         Session quiet = store.open(term);
         // Where nobody knows whether it began, the quiet time is kept all the same.
         boolean begins = true;
@@ -224,39 +242,83 @@ public final class PrimaryFencing implements FencingAuthority {
     }
 
     /// If this node dies meanwhile, the session ends by itself, and no earlier.
-    private static void closeAfter(Duration term, Session quiet) {
-        Thread.ofVirtual().name("fences begin").start(() -> {
+    private static void closeAfter(Duration term, Session session) {
+        Thread.ofVirtual().name("fence expiry").start(() -> {
             try {
                 Thread.sleep(term);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            quiet.close();
+            session.close();
         });
     }
 
     @Override
     public boolean renew(Grant grant) throws FencingException {
+        return renew(grant, grant.term())
+                .filter(renewed -> renewed.term().equals(grant.term()))
+                .isPresent();
+    }
+
+    @Override
+    public Optional<Grant> extend(Grant grant) throws FencingException {
+        return renew(grant, term());
+    }
+
+    private Optional<Grant> renew(Grant grant, Duration wanted) throws FencingException {
+        Duration life = Collections.max(List.of(wanted, grant.term()));
         HeldKey mine = held.get(grant.name());
         try {
-            if (mine == null || mine.number() != grant.number()) {
-                return resume(grant);
+            if (mine == null || mine.number() != grant.number() || !renewSession(grant, mine)) {
+                Optional<HeldKey> resumed = rebind(grant, life, _ -> true);
+                // A former session ends by itself; closing it now would only delay the response.
+                resumed.ifPresent(key -> held.put(grant.name(), key));
+                return resumed.map(_ -> new Grant(grant.name(), grant.epoch(), grant.number(), wanted));
             }
-            List<KeyValue> key = mine.session()
+        } catch (CoordinationException e) {
+            throw unavailable(e);
+        }
+        // On its own thread, because a slow group is what causes it, and the holder is waiting.
+        if (mine.beginReplacing(life)) {
+            Thread.ofVirtual().name("fence term").start(() -> replace(grant, mine, life));
+        }
+        Duration term = Collections.min(List.of(wanted, mine.promise()));
+        return Optional.of(new Grant(grant.name(), grant.epoch(), grant.number(), term));
+    }
+
+    /// @return false if the session has ended, or the key is not bound to it
+    private boolean renewSession(Grant grant, HeldKey mine) throws CoordinationException {
+        List<KeyValue> key;
+        try {
+            key = mine.session()
                     .commit(Transaction.of(new Get(Range.of(HELD + grant.name()), 1)))
                     .found()
                     .getFirst();
-            boolean holds = isOf(grant, key);
-            if (holds) {
-                mine.renewed();
-            }
-            return holds;
         } catch (CoordinationException e) {
-            if (e.kind() == CoordinationException.Kind.SESSION_ENDED) {
-                held.remove(grant.name(), mine);
-                return false;
+            if (e.kind() != CoordinationException.Kind.SESSION_ENDED) {
+                throw e;
             }
-            throw unavailable(e);
+            held.remove(grant.name(), mine);
+            return false;
+        }
+        boolean holds =
+                isOf(grant, key) && key.getFirst().session() == mine.session().id();
+        if (holds) {
+            mine.renewed();
+        }
+        return holds;
+    }
+
+    private void replace(Grant grant, HeldKey mine, Duration life) {
+        try {
+            rebind(grant, life, session -> session == mine.session().id())
+                    .filter(next -> !held.replace(grant.name(), mine, next))
+                    // The lease was released meanwhile, or its key has moved again.
+                    .ifPresent(HeldKey::close);
+        } catch (CoordinationException e) {
+            LOG.log(Level.DEBUG, "the term of {0} changes at a later renewal: {1}", grant.name(), e.getMessage());
+        } finally {
+            mine.endReplacing();
         }
     }
 
@@ -266,30 +328,32 @@ public final class PrimaryFencing implements FencingAuthority {
                 && key.getFirst().text().equals(self);
     }
 
-    /// Binds a fence of the component's version before to a session of this one. The key keeps its first revision.
-    private boolean resume(Grant grant) throws CoordinationException {
-        List<KeyValue> key = store.read(Range.of(HELD + grant.name()), 1).keys();
-        if (!isOf(grant, key)) {
-            return false;
+    /// Binds the key of a lease to a new session. The key keeps its first revision.
+    ///
+    /// @param from whether the key may be taken from the session with this id
+    /// @return empty if the key is gone, or is not this lease's
+    private Optional<HeldKey> rebind(Grant grant, Duration life, LongPredicate from) throws CoordinationException {
+        String name = HELD + grant.name();
+        List<KeyValue> key = store.read(Range.of(name), 1).keys();
+        if (!isOf(grant, key) || !from.test(key.getFirst().session())) {
+            return Optional.empty();
         }
-        Session session = store.open(grant.term());
-        boolean resumed = false;
+        Session session = store.open(life);
+        Outcome outcome;
         try {
-            resumed = session.commit(Transaction.when(
-                                    new Unchanged(
-                                            HELD + grant.name(), key.getFirst().modified()),
-                                    new HasValue(HELD + grant.name(), self.getBytes(UTF_8)))
-                            .then(new Put(HELD + grant.name(), self.getBytes(UTF_8), true)))
-                    .held();
-        } finally {
-            if (!resumed) {
-                session.close();
-            }
+            outcome = session.commit(Transaction.when(
+                            new Unchanged(name, key.getFirst().modified()), new HasValue(name, self.getBytes(UTF_8)))
+                    .then(new Put(name, self.getBytes(UTF_8), true)));
+        } catch (CoordinationException e) {
+            // The key may have moved. Closing the session now would free a lease on which its holder relies.
+            closeAfter(life, session);
+            throw e;
         }
-        if (resumed) {
-            hold(grant, session);
+        if (!outcome.held()) {
+            session.close();
+            return Optional.empty();
         }
-        return resumed;
+        return Optional.of(HeldKey.of(session, grant.name(), grant.number(), life));
     }
 
     @Override

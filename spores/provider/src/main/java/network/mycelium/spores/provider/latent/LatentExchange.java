@@ -36,7 +36,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     /// A queue has each author once, and `Exchange.tell` limits the size of a message.
     private static final Limits LIMITS = new Limits(Long.MAX_VALUE, Long.MAX_VALUE, 30);
 
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /// What a home answered.
     ///

@@ -361,4 +361,18 @@ class GroupCoordinationTest {
             assertThat(seen.created()).isEqualTo(lock.token());
         }
     }
+
+    @Test
+    void a_call_waits_for_a_stalled_leader_beyond_the_timeout_for_a_missing_one() throws Exception {
+        group = new TestGroup(folder, 1);
+        Coordination coordination = TestClients.on(group, 1);
+        coordination.put("a", bytes("1"));
+        var stall = new CompletableFuture<Void>()
+                .completeOnTimeout(null, Coordination.TIMEOUT.toSeconds() + 2, TimeUnit.SECONDS);
+        var _ = group.group(1).orElseThrow().readLocal(store -> stall.join());
+
+        coordination.put("a", bytes("2"));
+
+        assertThat(coordination.get("a").orElseThrow().text()).isEqualTo("2");
+    }
 }

@@ -42,6 +42,7 @@ class PrimaryFencingTest {
     private PrimaryFencing brief;
 
     private long groupEpoch = 1;
+    private volatile Duration needed = Duration.ZERO;
 
     @BeforeEach
     void start() throws Exception {
@@ -49,7 +50,7 @@ class PrimaryFencingTest {
         store = TestClients.on(group, 1).within(SOON);
         one = node("one");
         other = node("other");
-        brief = new PrimaryFencing(store, "brief", () -> groupEpoch, () -> SHORT);
+        brief = new PrimaryFencing(store, "brief", () -> groupEpoch, () -> SHORT, () -> Duration.ZERO);
     }
 
     @AfterEach
@@ -58,7 +59,7 @@ class PrimaryFencingTest {
     }
 
     private PrimaryFencing node(String name) {
-        return new PrimaryFencing(store, name, () -> groupEpoch, () -> LONG);
+        return new PrimaryFencing(store, name, () -> groupEpoch, () -> LONG, () -> needed);
     }
 
     private static Grant await(PrimaryFencing node, String name) {
@@ -187,7 +188,7 @@ class PrimaryFencingTest {
     void without_a_group_nobody_has_a_fence_and_none_is_said_to_be_lost() throws Exception {
         Grant grant = first("a");
         group.kill(1);
-        var alone = new PrimaryFencing(store.within(Duration.ofMillis(100)), "one", () -> 1, () -> LONG);
+        var alone = new PrimaryFencing(store.within(Duration.ofMillis(100)), "one", () -> 1, () -> LONG, () -> needed);
         assertThatThrownBy(() -> alone.acquire("b"))
                 .isInstanceOfSatisfying(
                         FencingException.class, e -> assertThat(e.kind()).isEqualTo(FencingException.Kind.UNAVAILABLE));
@@ -200,5 +201,38 @@ class PrimaryFencingTest {
         TestClients.on(group, 9).advance(Grant.MAX_NUMBER + 1, SOON);
         Grant after = await(brief, "b");
         assertThat(after.token()).isGreaterThan(before.token());
+    }
+
+    private Grant awaitTerm(Grant grant, Duration term) {
+        return Awaitility.await()
+                .atMost(SOON)
+                .until(
+                        () -> one.extend(grant).orElseThrow(),
+                        next -> next.term().equals(term));
+    }
+
+    private long session(String name) throws Exception {
+        return store.get(FenceKeys.HELD + name).orElseThrow().session();
+    }
+
+    @Test
+    void the_term_grows_with_the_delays_and_shrinks_only_after_its_holder_has_accepted_that() throws Exception {
+        Grant first = first("a");
+        long fast = session("a");
+
+        needed = LONG.multipliedBy(100);
+        assertThat(one.extend(first)).as("the group has not agreed yet").contains(first);
+        Grant longer = awaitTerm(first, LONG.multipliedBy(3));
+        long slow = session("a");
+        assertThat(slow).isNotEqualTo(fast);
+        assertThat(longer.token()).isEqualTo(first.token());
+
+        needed = Duration.ZERO;
+        assertThat(one.extend(longer)).contains(first);
+        assertThat(one.extend(longer)).contains(first);
+        assertThat(session("a")).isEqualTo(slow);
+        assertThat(one.extend(first)).contains(first);
+        Awaitility.await().atMost(SOON).until(() -> session("a") != slow);
+        assertThatThrownBy(() -> other.acquire("a")).hasMessageContaining("held by one");
     }
 }
