@@ -1,5 +1,6 @@
 package network.mycelium.bft.core.simplex;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import network.mycelium.bft.core.message.Message.Cast;
 import network.mycelium.bft.core.message.Message.Certified;
 import network.mycelium.bft.core.message.Message.Standing;
 import network.mycelium.bft.core.vote.Kind;
+import network.mycelium.support.deadline.DelayTracker;
 
 /// When a validator gives a view up, and when it says again what may have been lost. Its clock runs only while
 /// something is to be decided; else it says where it stands now and then.
@@ -18,6 +20,8 @@ import network.mycelium.bft.core.vote.Kind;
 /// | 2 Δ | without a proposal, it nullifies the view |
 /// | 3 Δ | it does so in any case |
 /// | later | it repeats its votes, more and more seldom, but each second at least |
+///
+/// Δ doubles when views fail, and is at least as long as this node's own recent pauses.
 final class Pacemaker {
     private static final long QUIET_MILLIS = 5_000;
     private static final long SLOWEST_REPEAT = 1_000;
@@ -32,6 +36,10 @@ final class Pacemaker {
 
     private final long[] missed;
     private final Set<Integer> failed = new HashSet<>();
+    private final DelayTracker pauses = new DelayTracker(Duration.ofSeconds(10));
+    /// Whether a pause of this node has extended the present wait already.
+    private boolean extended;
+
     private long view;
     private int beats;
     private boolean busy;
@@ -66,7 +74,8 @@ final class Pacemaker {
     }
 
     private long delta() {
-        return replica.config.delta().toMillis() << level;
+        long configured = replica.config.delta().toMillis();
+        return Math.clamp(pauses.bound(replica.now), configured << level, configured << MAX_LEVEL);
     }
 
     /// Looks at what came of a turn: another view, or something to decide.
@@ -82,6 +91,7 @@ final class Pacemaker {
         busy = isBusy();
         if (busy && !wasBusy) {
             beats = 0;
+            extended = false;
             deadline = replica.now + delta();
             if (isAbsent(replica.view) || replica.isGivenUp(replica.view)) {
                 return voter.nullify(replica.view);
@@ -132,6 +142,15 @@ final class Pacemaker {
         if (!busy) {
             replica.broadcast(standing());
             deadline = replica.now + QUIET_MILLIS;
+            return;
+        }
+        long pause = replica.now - deadline;
+        boolean paused = pause > delta();
+        pauses.record(Math.min(pause, replica.config.delta().toMillis() << MAX_LEVEL), replica.now);
+        if (paused && !extended) {
+            // The leader's messages may be waiting to be read.
+            extended = true;
+            deadline = replica.now + delta();
             return;
         }
         beats++;

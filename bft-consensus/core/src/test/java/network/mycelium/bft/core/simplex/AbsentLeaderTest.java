@@ -76,4 +76,16 @@ class AbsentLeaderTest {
         hears(certificate(Subject.nullify(6)));
         assertThat(lone.status().view()).isEqualTo(5);
     }
+
+    @Test
+    void a_validator_that_was_paused_gives_the_leader_more_time() {
+        long delta = SimplexConfig.DEFAULT.delta().toMillis();
+        hears(certificate(Subject.nullify(1)));
+        lone.waits(delta + 1);
+        lone.pauses(2_000);
+        lone.waits(4 * delta);
+        assertThat(lone.votes()).isEmpty();
+        lone.waits(4_000);
+        assertThat(lone.votes()).contains(Subject.nullify(2));
+    }
 }

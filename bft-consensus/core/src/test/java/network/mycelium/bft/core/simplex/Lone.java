@@ -104,6 +104,11 @@ final class Lone implements Simplex.Output {
         }
     }
 
+    /// Time passes in which the validator does not run.
+    void pauses(long millis) {
+        now += millis;
+    }
+
     private void turn() {
         simplex.flush();
         simplex.synced(written, now);

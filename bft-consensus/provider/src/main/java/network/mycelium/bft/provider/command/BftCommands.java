@@ -54,7 +54,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 public final class BftCommands implements CommandGroup {
     private static final int BRIEF = 12;
     private static final int LEAST_PREFIX = 4;
-    private static final int TIMEOUT_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 30;
     private static final Duration LIFE = Duration.ofDays(365);
 
     private final NetworkIdentity identity;

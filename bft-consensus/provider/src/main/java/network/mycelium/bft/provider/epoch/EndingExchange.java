@@ -20,7 +20,7 @@ final class EndingExchange implements AutoCloseable {
     private static final String PROTOCOL = "/mycelium/bft/beginning/1.0.0";
     private static final int MAX_PART = 2 << 20;
     private static final int MAX_PARTS = 128;
-    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Logger LOG = System.getLogger(EndingExchange.class.getName());
 
     private final Host host;

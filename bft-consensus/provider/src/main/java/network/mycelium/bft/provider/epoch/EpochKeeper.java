@@ -121,7 +121,9 @@ public final class EpochKeeper implements AutoCloseable {
     private synchronized void settle() {
         why = part.validator().stopped().orElse("");
         if (!settled && part.hasDecided()) {
-            logs.keepOnly(part.validators().epoch());
+            List<Hash> epochs = quorum.epochs().stream().map(EpochKeeper::id).toList();
+            logs.remove(epochs.subList(
+                    0, Math.max(0, epochs.indexOf(part.validators().epoch()))));
             settled = true;
         }
     }

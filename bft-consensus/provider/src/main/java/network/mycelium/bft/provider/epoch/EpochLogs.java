@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.bft.provider.replica.EpochJournal;
 import network.mycelium.bft.provider.replica.VoteMarks;
 import network.mycelium.identity.core.wire.Hash;
@@ -82,15 +83,13 @@ public final class EpochLogs {
         ending.encode().forEach(log::append);
     }
 
-    /// Forgets all other epochs: this one has decided something, so nobody needs them any more.
-    void keepOnly(Hash epoch) {
-        for (String name : names()) {
-            boolean others = (name.startsWith(EPOCH) || name.startsWith(FIRST))
-                    && !name.endsWith(epoch.toString().substring(0, DIGITS));
-            if (others) {
-                stores.remove(name);
-            }
-        }
+    /// Removes the logs of epochs that have ended. Those of an unknown epoch stay: this node's charter may be outdated.
+    void remove(List<Hash> ended) {
+        List<String> present = names();
+        ended.stream()
+                .flatMap(epoch -> Stream.of(name(EPOCH, epoch), name(FIRST, epoch)))
+                .filter(present::contains)
+                .forEach(stores::remove);
     }
 
     private List<String> names() {
