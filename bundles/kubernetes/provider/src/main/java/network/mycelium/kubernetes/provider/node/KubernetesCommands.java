@@ -36,7 +36,7 @@ import org.osgi.service.component.annotations.Reference;
 @Component(service = CommandGroup.class)
 public final class KubernetesCommands implements CommandGroup {
     private static final Pattern NAMESPACE = Pattern.compile("[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?");
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int MAX_ROWS = 1000;
 
     private final ServerComponent server;

@@ -32,7 +32,7 @@ public final class ApiServer implements HttpsServers.Handler {
     private static final int MAX_WATCHES = 512;
     /// Each may hold a body of 3 MiB and its tree. Further writes wait.
     private static final int MAX_WRITES = 16;
-    private static final int WRITE_WAIT_SECONDS = 10;
+    private static final int WRITE_WAIT_SECONDS = 60;
     private static final Set<String> PROBES = Set.of("/healthz", "/livez", "/readyz");
 
     private final Backend backend;

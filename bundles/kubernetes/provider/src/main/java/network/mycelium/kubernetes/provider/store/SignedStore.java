@@ -27,7 +27,10 @@ import network.mycelium.storage.Log;
 /// The objects in the primary spore, each signed by the operator node that wrote it. A [StoreFollower] fills its view.
 public final class SignedStore extends CachedStore {
     private static final int MAX_VALUE = 1 << 20;
+    /// After this a read checks whether the primary spore is only slow, or has no leader.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
+    /// As kube-apiserver's limit for a request.
+    private static final Duration LAG_TIMEOUT = Duration.ofMinutes(1);
     /// The base of a write is no older than this.
     private static final Duration BASE_AGE = Duration.ofMillis(500);
 
@@ -61,18 +64,46 @@ public final class SignedStore extends CachedStore {
     @Override
     public void sync() {
         try {
-            Coordination.View view = coordination.within(READ_TIMEOUT).read(Range.of(StoreKeys.LAST_WRITE), 1);
-            base = new Base(view.revision(), System.nanoTime());
-            await(view.keys().isEmpty() ? 0 : view.keys().getFirst().modified());
+            sync(coordination.within(READ_TIMEOUT));
+        } catch (CoordinationException e) {
+            if (e.kind() != CoordinationException.Kind.UNAVAILABLE || !hasLeader()) {
+                throw failure(e);
+            }
+            syncSlowly();
+        }
+    }
+
+    private boolean hasLeader() {
+        try {
+            Optional<Duration> age = coordination
+                    .within(READ_TIMEOUT)
+                    .readStale(Range.of(StoreKeys.LAST_WRITE), 0)
+                    .age();
+            return age.orElse(Duration.ZERO).isZero();
+        } catch (CoordinationException e) {
+            return false;
+        }
+    }
+
+    /// Waits for as long as the primary spore does.
+    private void syncSlowly() {
+        try {
+            sync(coordination);
         } catch (CoordinationException e) {
             throw failure(e);
         }
     }
 
+    private void sync(Coordination keys) throws CoordinationException {
+        Coordination.View view = keys.read(Range.of(StoreKeys.LAST_WRITE), 1);
+        base = new Base(view.revision(), System.nanoTime());
+        await(view.keys().isEmpty() ? 0 : view.keys().getFirst().modified());
+    }
+
     /// A recent revision of the whole primary spore.
     long base() {
         if (base == null || System.nanoTime() - base.nanos() > BASE_AGE.toNanos()) {
-            sync();
+            syncSlowly();
         }
         return base.revision();
     }
@@ -83,7 +114,7 @@ public final class SignedStore extends CachedStore {
         }
         lagging.run();
         try {
-            if (!cache().awaitRevision(revision, Coordination.TIMEOUT)) {
+            if (!cache().awaitRevision(revision, LAG_TIMEOUT)) {
                 throw StatusException.unavailable(
                         "this node lags behind the primary spore (the Raft group); read the object before you retry");
             }

@@ -29,6 +29,11 @@ final class FakeSpore implements Coordination {
     /// Null while commits succeed. UNKNOWN applies the transaction, and UNAVAILABLE fails reads too.
     CoordinationException.Kind failure;
 
+    /// Whether a read with a timeout of its own fails, although there is a leader.
+    boolean slow;
+
+    private boolean late;
+
     /// Lets other users write many times, until the watch history is gone.
     void pass(long revisions) {
         revision += revisions;
@@ -37,11 +42,19 @@ final class FakeSpore implements Coordination {
 
     @Override
     public Coordination within(Duration timeout) {
-        return this;
+        if (!slow) {
+            return this;
+        }
+        var hurried = new FakeSpore();
+        hurried.late = true;
+        return hurried;
     }
 
     @Override
     public View read(Range range, int limit) throws CoordinationException {
+        if (late) {
+            throw new CoordinationException(CoordinationException.Kind.UNAVAILABLE, "no response in time");
+        }
         if (failure == CoordinationException.Kind.UNAVAILABLE) {
             throw new CoordinationException(failure, "no majority");
         }
@@ -53,7 +66,7 @@ final class FakeSpore implements Coordination {
 
     @Override
     public View readStale(Range range, int limit) throws CoordinationException {
-        return read(range, limit);
+        return late ? new View(List.of(), revision, false, Optional.of(Duration.ZERO)) : read(range, limit);
     }
 
     @Override

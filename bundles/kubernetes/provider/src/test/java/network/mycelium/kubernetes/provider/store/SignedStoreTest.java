@@ -345,7 +345,7 @@ class SignedStoreTest {
     }
 
     @Test
-    void a_write_fails_with_its_reason_and_a_full_store_still_deletes() {
+    void a_write_fails_with_its_reason_and_a_slow_or_full_store_still_deletes() {
         var ash = new Node("ash");
         ash.put(A, "1");
         spore.failure = CoordinationException.Kind.UNAVAILABLE;
@@ -356,8 +356,8 @@ class SignedStoreTest {
         spore.failure = CoordinationException.Kind.UNKNOWN;
         assertThatThrownBy(() -> ash.put(A, "2")).hasMessageContaining("may still take effect");
         assertThat(ash.value(A)).isEqualTo("2");
-
         spore.failure = null;
+        spore.slow = true;
         maxBytes = ash.store.bytes();
         assertThat(code(() -> ash.put(B, "3"))).isEqualTo(507);
         ash.store.remove(A, ash.version(A));

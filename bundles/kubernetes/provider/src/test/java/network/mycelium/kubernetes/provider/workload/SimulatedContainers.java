@@ -32,6 +32,9 @@ import network.mycelium.kubernetes.core.workload.status.NativeNode;
 /// pulled, and the pods of one named `broken` never become ready.
 final class SimulatedContainers implements NativeView, NativeWrites, NativeRules {
     final Map<String, JsonObject> signed = new TreeMap<>();
+    /// Whether nodes do not respond to requests for the status of a replica.
+    volatile boolean silent;
+
     final Map<String, String> values = new TreeMap<>();
     final Map<String, List<ReplicaStatus>> replicas = new HashMap<>();
     final Map<String, List<JobRunStatus>> runs = new HashMap<>();
@@ -205,6 +208,9 @@ final class SimulatedContainers implements NativeView, NativeWrites, NativeRules
 
     @Override
     public Optional<TaskStatus> task(String selector, String incarnation, boolean ready) {
+        if (silent) {
+            return Optional.empty();
+        }
         return Optional.of(
                 ready || selector.contains("/attempt-")
                         ? TaskStatus.of(TaskStatus.State.READY, "")

@@ -308,4 +308,13 @@ class WorkloadStatusTest {
         cluster.pass();
         assertThat(cluster.names(Kind.EVENT)).isEmpty();
     }
+
+    @Test
+    void the_restart_count_stays_while_the_node_does_not_respond() {
+        deploy("", "image: broken");
+        cluster.natives.silent = true;
+        cluster.settle();
+        assertThat(pod().children("status", "containerStatuses").getFirst().number("restartCount"))
+                .isEqualTo(4);
+    }
 }

@@ -151,6 +151,8 @@ public final class PodObjects {
             JsonObject now = isDone ? terminated(earlier, 0, "Completed", "") : state(earlier, holdsUp);
             boolean counts =
                     holdsUp || !isInit && statuses.isEmpty() && !pod.reason().equals(PodState.INITIALIZING);
+            // A node that does not respond reports no restarts, and a recreated container counts from zero.
+            long restarts = Math.max(counts ? pod.restarts() : 0, earlier.number("restartCount"));
             statuses.add(object(
                     "name",
                     name,
@@ -163,7 +165,7 @@ public final class PodObjects {
                     "started",
                     now.has("running"),
                     "restartCount",
-                    counts ? pod.restarts() : 0,
+                    restarts,
                     "state",
                     now,
                     "lastState",
@@ -176,7 +178,7 @@ public final class PodObjects {
 
     /// The run before the last restart. Nodes report no times, so these are when the change was first seen.
     private JsonObject lastState(JsonObject earlier, int exitCode) {
-        JsonObject known = earlier.number("restartCount") == pod.restarts() && earlier.has("lastState", "terminated")
+        JsonObject known = earlier.number("restartCount") >= pod.restarts() && earlier.has("lastState", "terminated")
                 ? object("state", earlier.child("lastState"))
                 : earlier;
         return terminated(known, exitCode, exitCode == 0 ? "Completed" : "Error", "");
