@@ -30,7 +30,7 @@
             <goals><goal>unpack</goal></goals>
             <configuration>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <includes>network/mycelium/files/*,network/mycelium/backup/*,network/mycelium/support/crypto/*,network/mycelium/node/text/TextFile*</includes>
+              <includes>network/mycelium/files/*,network/mycelium/backup/*,network/mycelium/support/crypto/*,network/mycelium/support/deadline/*,network/mycelium/node/text/TextFile*</includes>
               <artifactItems>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>files</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>support</artifactId></artifactItem>

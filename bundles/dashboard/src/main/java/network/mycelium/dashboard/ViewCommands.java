@@ -62,7 +62,8 @@ public final class ViewCommands implements CommandGroup {
                     return;
                 }
                 definition = read(file);
-            } catch (IllegalStateException uninstalled) {
+            } catch (RuntimeException uninstalled) {
+                // Felix throws various exceptions for the entries of a bundle that is being uninstalled or refreshed.
                 return;
             } catch (IOException e) {
                 problem = "Cannot read %s: %s".formatted(FILE, e.getMessage());

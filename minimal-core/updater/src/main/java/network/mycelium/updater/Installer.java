@@ -17,7 +17,7 @@ import network.mycelium.updater.slot.Slots;
 
 /// Puts a version into the spare slot, and checks it. It never changes the slot from which the node runs.
 record Installer(Path home, Slots slots, Disk disk, ArchiveSource archives) {
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
 
     /// The release key that the launcher has pinned for a home.
     static String pinnedKey(Path home) throws IOException {

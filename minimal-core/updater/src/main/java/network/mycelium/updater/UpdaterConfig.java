@@ -28,5 +28,5 @@ import org.osgi.service.metatype.annotations.Option;
             description = "Seconds that a new distribution has in addition, to boot and become healthy",
             min = "1",
             max = "86400")
-    int start_timeout_seconds() default 180;
+    int start_timeout_seconds() default 600;
 }

@@ -3,6 +3,7 @@ package network.mycelium.repository;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// Turns sources that are not bundles into bundle files: Maven coordinates, Karaf features files and plain jars. The
@@ -32,11 +33,19 @@ public interface SourceConverter {
     ///     source is malformed or unsupported, or a checksum does not match
     Result convert(Request request) throws RepositoryException;
 
+    /// As [#convert(Request)], and reports each download and each jar that is wrapped.
+    ///
+    /// @param progress receives one line for each, from any thread
+    /// @since 1.6
+    default Result convert(Request request, Consumer<String> progress) throws RepositoryException {
+        return convert(request);
+    }
+
     /// Downloads one Maven artifact unchanged, without its dependencies.
     ///
     /// @param coordinates a `mvn:` URL or `GROUP:ARTIFACT:VERSION`
     /// @return the file in the local Maven repository; the caller only reads it
-    /// @throws RepositoryException as [#convert]
+    /// @throws RepositoryException as [#convert(Request)]
     /// @since 1.4
     default Path download(String coordinates) throws RepositoryException {
         throw new RepositoryException(

@@ -1,6 +1,7 @@
 package network.mycelium.http.command;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,15 +12,19 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import network.mycelium.support.deadline.ProgressDeadline;
 
-/// Reads what callers send: JSON, of a bounded size, within a bounded time.
+/// Reads what callers send: JSON, of a bounded size, at a minimum rate.
 public final class Bodies {
     static final int MAX_BYTES = 64 << 10;
 
     /// A value of 1 MiB fits even if JSON escapes every byte.
     static final int MAX_VALUE_BYTES = (6 << 20) + MAX_BYTES;
 
-    public static final Duration PATIENCE = Duration.ofSeconds(10);
+    /// For each [#CHUNK_BYTES] of a body.
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int CHUNK_BYTES = 16 << 10;
 
     private Bodies() {}
 
@@ -45,7 +50,8 @@ public final class Bodies {
             throw tooLarge(limit);
         }
         InputStream in = request.getInputStream();
-        byte[] bytes = within(PATIENCE, () -> read(in, limit));
+        var deadline = ProgressDeadline.loadAdjusted(TIMEOUT);
+        byte[] bytes = within(deadline, () -> read(in, limit, deadline));
         if (bytes.length > 0 && !isJson(request.getContentType())) {
             throw new Refused(415, "Send the body as application/json, in UTF-8.");
         }
@@ -59,25 +65,32 @@ public final class Bodies {
         }
     }
 
-    private static byte[] read(InputStream in, int limit) throws IOException {
-        byte[] bytes = in.readNBytes(limit + 1);
-        if (bytes.length > limit) {
-            throw tooLarge(limit);
+    static byte[] read(InputStream in, int limit, ProgressDeadline deadline) throws IOException {
+        var body = new ByteArrayOutputStream();
+        while (true) {
+            byte[] chunk = in.readNBytes(Math.min(CHUNK_BYTES, limit + 1 - body.size()));
+            body.writeBytes(chunk);
+            if (body.size() > limit) {
+                throw tooLarge(limit);
+            }
+            if (chunk.length < CHUNK_BYTES) {
+                return body.toByteArray();
+            }
+            deadline.progressed();
         }
-        return bytes;
     }
 
     /// A read ends when a byte comes, and not when time is over: so it has a thread of its own, which can be
     /// interrupted.
-    private static byte[] within(Duration limit, Callable<byte[]> read) throws Refused {
+    private static byte[] within(ProgressDeadline deadline, Callable<byte[]> read) throws Refused {
         var task = new FutureTask<>(read);
         Thread reader = Thread.ofVirtual().name("http body").start(task);
         try {
-            if (!reader.join(limit)) {
+            if (!deadline.await((step, unit) -> reader.join(Duration.of(step, unit.toChronoUnit())))) {
                 reader.interrupt();
                 // The request is this thread's alone again before it is answered.
                 reader.join();
-                throw new Refused(408, "The body did not arrive within %d seconds.".formatted(limit.toSeconds()));
+                throw new Refused(408, "The body did not arrive within %d seconds.".formatted(TIMEOUT.toSeconds()));
             }
             return task.get();
         } catch (ExecutionException e) {

@@ -19,7 +19,7 @@ import org.eclipse.jetty.util.Callback;
 /// there (so it is for the TLS handshake too), then with the first byte of each further request.
 final class RequestDeadline implements Connection.Listener, AutoCloseable {
     private static final Logger LOG = System.getLogger(RequestDeadline.class.getName());
-    static final Duration LIMIT = Duration.ofSeconds(10);
+    static final Duration LIMIT = Duration.ofSeconds(30);
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final LongSupplier nanos;

@@ -49,6 +49,11 @@ public final class ProgressDeadline {
         return watching(timeout, () -> 0);
     }
 
+    /// Starts a deadline for work in this process, on a [LoadAdjustedClock]. Only [#progressed] renews it.
+    public static ProgressDeadline loadAdjusted(Duration timeout) {
+        return new ProgressDeadline(timeout, () -> 0, new LoadAdjustedClock());
+    }
+
     /// Starts the timeout again.
     public synchronized void progressed() {
         end = nanos.getAsLong() + timeout;

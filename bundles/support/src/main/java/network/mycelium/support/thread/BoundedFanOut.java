@@ -17,6 +17,9 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import network.mycelium.support.deadline.LoadAdjustedClock;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Asks several sources one question, all at once and for a bounded time. One that fails or hangs keeps no
 /// other up; one that does not heed its interruption is not asked again before it has ended. Thread-safe.
@@ -31,27 +34,26 @@ public final class BoundedFanOut<S, T> {
     /// @param problem why there is no value; empty if there is one
     public record Answer<T>(Optional<T> value, String problem) {}
 
-    private static final long STEP = Duration.ofMillis(100).toNanos();
-
     /// How long one thread may ask the sources in turn, before each that is left gets its own. Most respond at once.
     private static final Duration IN_TURN = Duration.ofMillis(20);
 
     private final String threadName;
     private final Duration limit;
     private final Question<S, T> question;
-    private final LongSupplier nanos;
+    private final Supplier<LongSupplier> clocks;
     private final Map<S, FutureTask<T>> running = Collections.synchronizedMap(new IdentityHashMap<>());
 
+    /// @param limit does not count time in which the process is paused or waits for a CPU
     public BoundedFanOut(String threadName, Duration limit, Question<S, T> question) {
-        this(threadName, limit, question, System::nanoTime);
+        this(threadName, limit, question, LoadAdjustedClock::new);
     }
 
-    /// @param nanos a clock, as [System#nanoTime]
-    BoundedFanOut(String threadName, Duration limit, Question<S, T> question, LongSupplier nanos) {
+    /// @param clocks gives each round its clock, as [System#nanoTime]
+    BoundedFanOut(String threadName, Duration limit, Question<S, T> question, Supplier<LongSupplier> clocks) {
         this.threadName = threadName;
         this.limit = limit;
         this.question = question;
-        this.nanos = nanos;
+        this.clocks = clocks;
     }
 
     /// The answers in the order of the sources.
@@ -62,7 +64,7 @@ public final class BoundedFanOut<S, T> {
             tasks.add(running.computeIfAbsent(source, _ -> prepare(source, begun)));
         }
         start(begun);
-        var deadline = new Deadline();
+        var deadline = new ProgressDeadline(limit, () -> 0, clocks.get());
         List<Answer<T>> answers = new ArrayList<>();
         for (FutureTask<T> task : tasks) {
             answers.add(answer(task, deadline));
@@ -101,30 +103,9 @@ public final class BoundedFanOut<S, T> {
         }
     }
 
-    /// The remaining time of the shared timeout. Time in which the host is paused does not count, because no source can
-    /// respond then.
-    private final class Deadline {
-        private long end = nanos.getAsLong() + limit.toNanos();
-
-        T await(FutureTask<T> task) throws InterruptedException, ExecutionException, TimeoutException {
-            while (true) {
-                long now = nanos.getAsLong();
-                long step = Math.clamp(end - now, 0, STEP);
-                try {
-                    return task.get(step, TimeUnit.NANOSECONDS);
-                } catch (TimeoutException e) {
-                    if (step == 0) {
-                        throw e;
-                    }
-                    end += Math.max(0, nanos.getAsLong() - now - 2 * step);
-                }
-            }
-        }
-    }
-
-    private Answer<T> answer(FutureTask<T> task, Deadline deadline) throws InterruptedException {
+    private Answer<T> answer(FutureTask<T> task, ProgressDeadline deadline) throws InterruptedException {
         try {
-            return new Answer<>(Optional.of(deadline.await(task)), "");
+            return new Answer<>(Optional.of(deadline.get(task)), "");
         } catch (TimeoutException e) {
             task.cancel(true);
             return failed("there was no answer within %.0f seconds".formatted(limit.toMillis() / 1e3));

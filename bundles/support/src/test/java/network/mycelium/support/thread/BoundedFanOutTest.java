@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BoundedFanOutTest {
     private static BoundedFanOut<Callable<String>, String> within(Duration limit, LongSupplier nanos) {
-        return new BoundedFanOut<>("test", limit, Callable::call, nanos);
+        return new BoundedFanOut<>("test", limit, Callable::call, () -> nanos);
     }
 
     @Test
@@ -71,13 +71,13 @@ class BoundedFanOutTest {
         long hour = Duration.ofHours(1).toNanos();
         var looks = new AtomicInteger();
         var goesOn = new CountDownLatch(1);
-        // The third look is the one after the first step of waiting.
+        // The fourth look is the one after the first step of waiting.
         LongSupplier clock = () -> {
             int look = looks.incrementAndGet();
-            if (look > 3) {
+            if (look > 4) {
                 goesOn.countDown();
             }
-            return look < 3 ? 0 : hour;
+            return look < 4 ? 0 : hour;
         };
         Callable<String> source = () -> {
             goesOn.await();

@@ -41,7 +41,7 @@ final class BundleDownloads {
     synchronized Verdict verdict(String digest, String id, boolean isCached) {
         if (isCached) {
             return downloads.containsKey(digest)
-                    ? new Verdict(Kind.DOWNLOADING, id + " was downloaded and is about to be installed")
+                    ? new Verdict(Kind.DOWNLOADED, id + " was downloaded and is about to be installed")
                     : new Verdict(Kind.FAILED, id + " is not installed");
         }
         Failure failure = downloads.get(digest);

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
@@ -15,22 +16,25 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.BundleStore.Loaded;
 import network.mycelium.repository.RepositoryException;
+import network.mycelium.support.deadline.ProgressDeadline;
 
-/// Gets the bundles of a change, verified, from the store. No bundle takes longer than `fetch.timeout.millis`, however
-/// slowly it comes; interrupting the thread ends it with the next bytes. Thread-safe.
+/// Gets the bundles of a change, verified, from the store. A transfer continues while each MiB arrives within
+/// `fetch.timeout.millis`; interrupting the thread ends it with the next bytes. Thread-safe.
 final class BundleFetcher {
     private final BundleStore store;
     private final Supplier<Duration> limit;
     private final Duration quiet;
+    private final LongSupplier nanos;
     /// Digests that changes wait for: one that came must not go again before the last has come. Guarded by itself.
     private final List<String> awaited = new ArrayList<>();
 
     BundleFetcher(BundleStore store, Supplier<Duration> limit) {
-        this(store, limit, Duration.ofSeconds(1));
+        this(store, limit, Duration.ofSeconds(1), System::nanoTime);
     }
 
     /// @param quiet how long a transfer runs before its progress is reported
-    BundleFetcher(BundleStore store, Supplier<Duration> limit, Duration quiet) {
+    BundleFetcher(BundleStore store, Supplier<Duration> limit, Duration quiet, LongSupplier nanos) {
+        this.nanos = nanos;
         this.quiet = quiet;
         this.store = store;
         this.limit = limit;
@@ -112,19 +116,22 @@ final class BundleFetcher {
         }
     }
 
-    /// Reports each tenth of a long transfer, and ends one that takes too long.
+    /// Reports each tenth of a long transfer, and ends one that has stalled.
     private final class Meter implements LongConsumer {
         private static final long LONG = 1 << 20;
         private final BundleRef ref;
         private final Progress progress;
         private final Duration limit;
-        private final long begun = System.nanoTime();
+        private final ProgressDeadline deadline;
+        private final long begun = nanos.getAsLong();
         private long next;
+        private long mebibytes;
 
         Meter(BundleRef ref, Progress progress, Duration limit) {
             this.ref = ref;
             this.progress = progress;
             this.limit = limit;
+            this.deadline = new ProgressDeadline(limit, () -> 0, nanos);
             this.next = ref.size() / 10;
         }
 
@@ -134,9 +141,13 @@ final class BundleFetcher {
                 throw new GivenUpException("Fetching %s was cancelled after %d of %d bytes; nothing was changed."
                         .formatted(ref.id(), received, ref.size()));
             }
-            if (System.nanoTime() - begun > limit.toNanos() && received < ref.size()) {
+            if (received / LONG != mebibytes) {
+                mebibytes = received / LONG;
+                deadline.progressed();
+            }
+            if (deadline.expired() && received < ref.size()) {
                 throw new GivenUpException(
-                        "Fetching %s was given up after %s: %d of %d bytes had come. Use a faster source, or raise fetch.timeout.millis of %s."
+                        "Fetching %s has stalled, with less than 1 MiB in %s: %d of %d bytes had come. Use a faster source, or raise fetch.timeout.millis of %s."
                                 .formatted(
                                         ref.id(),
                                         InstalledBundles.seconds(limit),
@@ -144,7 +155,7 @@ final class BundleFetcher {
                                         ref.size(),
                                         ManagerConfig.PID));
             }
-            if (ref.size() >= LONG && received >= next && System.nanoTime() - begun >= quiet.toNanos()) {
+            if (ref.size() >= LONG && received >= next && nanos.getAsLong() - begun >= quiet.toNanos()) {
                 progress.report("  %d of %d bytes, %d %%".formatted(received, ref.size(), received * 100 / ref.size()));
                 next = received + ref.size() / 10;
             }

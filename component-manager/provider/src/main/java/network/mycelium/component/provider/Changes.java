@@ -34,6 +34,8 @@ final class Changes {
     /// Replaced under the lock; read anywhere.
     private volatile NodeSet set;
 
+    private final CurrentChange current = new CurrentChange();
+
     Changes(Planner planner, ChangeRunner runner, Journal journal, Runtimes runtimes, Events events) {
         this.planner = planner;
         this.runner = runner;
@@ -49,6 +51,15 @@ final class Changes {
 
     NodeSet set() {
         return set;
+    }
+
+    /// Whether bundles are being started or stopped.
+    boolean isChanging() {
+        return current.isUnderWay();
+    }
+
+    CurrentChange current() {
+        return current;
     }
 
     Events events() {
@@ -74,10 +85,15 @@ final class Changes {
     void carryOut(Draft draft, String cause, Progress progress) throws ComponentException {
         Plan plan = draft.plan();
         try {
-            set = runner.run(draft, progress);
+            set = runner.run(draft, text -> {
+                current.report(plan.component(), text);
+                progress.report(text);
+            });
         } catch (ComponentException e) {
             events.tell(Type.CHANGE_FAILED, plan.component(), plan.version(), cause, e.getMessage());
             throw e;
+        } finally {
+            current.end();
         }
         draft.replaced().ifPresent(old -> runtimes.move(old, draft.subject()));
         draft.subject().ifPresent(c -> runtimes.of(c.key()).touch());

@@ -36,6 +36,7 @@ import network.mycelium.component.provider.state.NodeSet.ComponentSpec;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
@@ -83,6 +84,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
 
     private ServiceRegistration<?> registration;
     private ServiceRegistration<?> failuresRegistration;
+    private ServiceRegistration<?> changeRegistration;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
     volatile List<ComponentProgress> progress = List.of();
@@ -126,6 +128,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         directed.holdBack();
         store.retain("components", List.copyOf(changes.set().bundles().keySet()));
         restore(runner);
+        care.booted(ProgressDeadline.loadAdjusted(Duration.ofMillis(config.ready_timeout_millis())));
         this.supervisor = new Supervisor(care, () -> this.config, System::currentTimeMillis, Supervisor::heapHolds);
         var preparation = new Preparation(fetcher, installed);
         this.leases = new Leases(changes, preparation, supervisor::wake);
@@ -148,6 +151,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 this,
                 FrameworkUtil.asDictionary(properties));
         failuresRegistration = context.registerService(StartFailures.class, startFailures, null);
+        changeRegistration = context.registerService(CurrentChange.class, changes.current(), null);
         events.add(_ -> supervisor.wake());
         supervisor.start();
     }
@@ -185,6 +189,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
 
     @Deactivate
     void deactivate() {
+        changeRegistration.unregister();
         failuresRegistration.unregister();
         registration.unregister();
         context.removeBundleListener(stopped);

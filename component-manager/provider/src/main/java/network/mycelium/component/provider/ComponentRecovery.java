@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import network.mycelium.component.Change;
@@ -21,6 +22,7 @@ import network.mycelium.component.provider.framework.WorkDeadline;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
@@ -41,6 +43,12 @@ final class ComponentRecovery implements Supervisor.Ward {
     private Thread fetching;
 
     private boolean closed;
+
+    /// The keys of restored components that have not been ready yet. They may lack a service until [#boot] expires.
+    private final Set<String> booting = ConcurrentHashMap.newKeySet();
+
+    private volatile ProgressDeadline boot;
+    private volatile boolean restarting;
 
     /// @param clock milliseconds since the epoch
     ComponentRecovery(
@@ -86,8 +94,65 @@ final class ComponentRecovery implements Supervisor.Ward {
         return installed.all().keySet().containsAll(component.bundles());
     }
 
+    /// The components were just restored. The services that they need come a while later.
+    void booted(ProgressDeadline deadline) {
+        boot = deadline;
+        booting.addAll(changes.set().components().keySet());
+    }
+
     @Override
     public Verdict verdict(ComponentRecord component) {
+        Verdict verdict = observe(component);
+        if (verdict.isReady()) {
+            booting.remove(component.key());
+        }
+        if (verdict.kind() != Verdict.Kind.UNSATISFIED || verdict.problem().startsWith(Readiness.NO_NETWORK)) {
+            return verdict;
+        }
+        boolean early = booting.contains(component.key()) && !boot.expired();
+        return early || isDownloading() ? starting(component, verdict) : verdict;
+    }
+
+    /// The verdict for those who do not hold the lock of the changes, and so may see bundles in the midst of one.
+    Verdict status(ComponentRecord component) {
+        boolean changing = restarting || changes.isChanging();
+        Verdict verdict = verdict(component);
+        boolean passing = (changing || restarting || changes.isChanging())
+                && (verdict.kind() == Verdict.Kind.UNSATISFIED
+                        || (verdict.kind() == Verdict.Kind.FAILED && isDown(component)))
+                && !isHalted(component);
+        return passing ? starting(component, verdict) : verdict;
+    }
+
+    /// A failure that was reported stands until the component is ready again.
+    private Verdict starting(ComponentRecord component, Verdict verdict) {
+        return changes.runtimes().of(component.key()).problem().isEmpty()
+                ? new Verdict(Verdict.Kind.STARTING, verdict.problem())
+                : verdict;
+    }
+
+    private boolean isDown(ComponentRecord component) {
+        Map<String, Bundle> all = installed.all();
+        return component.bundles().stream()
+                .map(all::get)
+                .anyMatch(bundle ->
+                        bundle == null || (bundle.getState() != Bundle.ACTIVE && !InstalledBundles.isFragment(bundle)));
+    }
+
+    /// Whether any component waits for a download, and with it those that need its services.
+    private boolean isDownloading() {
+        Set<String> there = installed.all().keySet();
+        return changes.set().running().stream()
+                .anyMatch(digest -> !there.contains(digest) && absent(digest).kind() != Verdict.Kind.FAILED);
+    }
+
+    private Verdict absent(String digest) {
+        NodeSet set = changes.set();
+        BundleRef ref = set.bundles().get(digest);
+        return downloads.verdict(digest, set.id(digest), ref == null || !fetcher.isMissing(List.of(ref)));
+    }
+
+    private Verdict observe(ComponentRecord component) {
         Optional<String> halted = whyHalted(component);
         if (halted.isPresent()) {
             return new Verdict(Verdict.Kind.FAILED, halted.get());
@@ -97,9 +162,7 @@ final class ComponentRecovery implements Supervisor.Ward {
         for (String digest : component.bundles()) {
             Bundle bundle = all.get(digest);
             if (bundle == null) {
-                NodeSet set = changes.set();
-                BundleRef ref = set.bundles().get(digest);
-                return downloads.verdict(digest, set.id(digest), ref == null || !fetcher.isMissing(List.of(ref)));
+                return absent(digest);
             }
             bundles.add(bundle);
         }
@@ -147,6 +210,16 @@ final class ComponentRecovery implements Supervisor.Ward {
 
     @Override
     public String restart(ComponentRecord component, Duration timeout) {
+        restarting = true;
+        try {
+            return restartNow(component, timeout);
+        } finally {
+            restarting = false;
+        }
+    }
+
+    private String restartNow(ComponentRecord component, Duration timeout) {
+        boolean wasComplete = isComplete(component);
         List<BundleRef> cached = changes.set().bundles().values().stream()
                 .filter(ref -> !fetcher.isMissing(List.of(ref)))
                 .toList();
@@ -163,7 +236,7 @@ final class ComponentRecovery implements Supervisor.Ward {
         var ready = new WorkDeadline(timeout);
         try {
             Bundle root = all.get(component.root());
-            if (allActive && !readiness.restartFailed(bundles) && root != null) {
+            if (wasComplete && allActive && !readiness.restartFailed(bundles) && root != null) {
                 installed.stop(root);
             }
             for (String digest : component.bundles()) {

@@ -13,6 +13,7 @@ final class ComponentRuntime {
     private long healthySince;
     private long nextRestart;
     private int restarts;
+    private boolean installing;
     private String problem = "";
     /// 0 while no service is missing.
     private long unsatisfiedSince;
@@ -57,6 +58,15 @@ final class ComponentRuntime {
         nextRestart = 0;
         unsatisfiedSince = 0;
         healthySince = clock.getAsLong();
+    }
+
+    /// Whether it waits for a download, or for its first start after one.
+    synchronized boolean isInstalling() {
+        return installing;
+    }
+
+    synchronized void installing(boolean value) {
+        installing = value;
     }
 
     synchronized int restarts() {

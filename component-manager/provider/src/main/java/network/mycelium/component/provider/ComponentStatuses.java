@@ -25,7 +25,7 @@ record ComponentStatuses(Changes changes, ComponentRecovery recovery, Supplier<L
         ComponentRuntime runtime = changes.runtimes().of(c.key());
         List<String> holders = new ArrayList<>(c.wishes());
         holders.addAll(runtime.holders());
-        Verdict verdict = recovery.verdict(c);
+        Verdict verdict = recovery.status(c);
         String problem = c.quarantined()
                 ? Optional.ofNullable(current.rejected().get(c.root()))
                         .map(Rejected::problem)

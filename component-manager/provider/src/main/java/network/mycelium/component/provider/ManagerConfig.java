@@ -23,7 +23,7 @@ public @interface ManagerConfig {
             min = "-1")
     long stop_grace_millis() default -1;
 
-    @AttributeDefinition(description = "Milliseconds that fetching one bundle may take", min = "0")
+    @AttributeDefinition(description = "Milliseconds that fetching each MiB of a bundle may take", min = "0")
     long fetch_timeout_millis() default 600_000;
 
     @AttributeDefinition(

@@ -186,6 +186,26 @@ final class Supervisor implements AutoCloseable {
             return;
         }
         Verdict verdict = ward.verdict(component);
+        if (verdict.kind() == Verdict.Kind.DOWNLOADING) {
+            runtime.installing(true);
+            // The next pass begins the download, or tries it again.
+            runtime.nextRestart(runtime.nextRestart() == 0 ? now : now + TICK_MILLIS);
+            return;
+        }
+        if (verdict.kind() == Verdict.Kind.DOWNLOADED || awaitsFirstStart(component, verdict)) {
+            // That is no restart, and counts as none.
+            ward.restart(component, Duration.ofMillis(config.get().ready_timeout_millis()));
+            runtime.installing(!ward.isComplete(component));
+            runtime.nextRestart(0);
+            nextHealthCheck = Math.min(nextHealthCheck, now + TICK_MILLIS);
+            return;
+        }
+        runtime.installing(false);
+        if (verdict.kind() == Verdict.Kind.STARTING) {
+            runtime.nextRestart(0);
+            nextHealthCheck = Math.min(nextHealthCheck, now + TICK_MILLIS);
+            return;
+        }
         if (verdict.isReady() || verdict.kind() == Verdict.Kind.STOPPED) {
             if (verdict.isReady() && !runtime.problem().isEmpty()) {
                 tell(Type.RESTARTED, component, "runs again after: " + runtime.problem());
@@ -197,8 +217,7 @@ final class Supervisor implements AutoCloseable {
         String problem = verdict.problem();
         if (verdict.kind() == Verdict.Kind.UNSATISFIED && now - runtime.unsatisfied(now) < REACTIVATION_MILLIS) {
             nextHealthCheck = Math.min(nextHealthCheck, now + TICK_MILLIS);
-        } else if (verdict.kind() != Verdict.Kind.DOWNLOADING
-                && runtime.problem().isEmpty()) {
+        } else if (runtime.problem().isEmpty()) {
             tell(Type.FAILED, component, problem);
             runtime.problem(problem);
         }
@@ -223,15 +242,17 @@ final class Supervisor implements AutoCloseable {
         restart(component, problem);
     }
 
+    /// Its last bundle may have been installed along with those of another component, and then not all were started.
+    private boolean awaitsFirstStart(ComponentRecord component, Verdict verdict) {
+        return runtime(component).isInstalling() && verdict.kind() == Verdict.Kind.FAILED && ward.isComplete(component);
+    }
+
     private void restart(ComponentRecord component, String problem) {
         ComponentRuntime runtime = runtime(component);
         runtime.restarted();
         runtime.nextRestart(0);
         String left = ward.restart(component, Duration.ofMillis(config.get().ready_timeout_millis()));
-        // The problem stands for the FAILED event, which a download does not have.
-        if (left.isEmpty() || !runtime.problem().isEmpty()) {
-            runtime.problem(left);
-        }
+        runtime.problem(left);
         if (left.isEmpty()) {
             tell(Type.RESTARTED, component, "restart " + runtime.restarts() + " after: " + problem);
         } else {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentManager.Progress;
 import network.mycelium.repository.BundleRef;
@@ -58,6 +59,15 @@ class BundleFetcherTest {
     }
 
     @Test
+    void a_download_that_makes_progress_outlasts_the_timeout() throws Exception {
+        var now = new AtomicLong();
+        store.onTheWay = _ -> now.addAndGet(Duration.ofMinutes(11).toNanos());
+        new BundleFetcher(store, () -> Duration.ofMinutes(10), Duration.ZERO, now::get)
+                .fetchMissing(List.of(ref("a", 4 << 20)), Progress.NONE);
+        assertThat(store.cached).containsExactly("a");
+    }
+
+    @Test
     void whoever_is_interrupted_stops_fetching() {
         store.onTheWay = received -> Thread.currentThread().interrupt();
         assertThatThrownBy(() -> fetcher.fetchMissing(List.of(ref("a", 100)), Progress.NONE))
@@ -70,10 +80,10 @@ class BundleFetcherTest {
     @Test
     void a_long_transfer_tells_how_far_it_is() throws Exception {
         List<String> told = new ArrayList<>();
-        new BundleFetcher(store, () -> Duration.ofHours(2), Duration.ofHours(1))
+        new BundleFetcher(store, () -> Duration.ofHours(2), Duration.ofHours(1), () -> 0)
                 .fetchMissing(List.of(ref("quick", 4 << 20)), told::add);
         assertThat(told).noneMatch(text -> text.contains("%"));
-        new BundleFetcher(store, () -> Duration.ofHours(2), Duration.ZERO)
+        new BundleFetcher(store, () -> Duration.ofHours(2), Duration.ZERO, () -> 0)
                 .fetchMissing(List.of(ref("a", 4 << 20)), told::add);
         assertThat(told).anyMatch(text -> text.contains("50 %")).anyMatch(text -> text.contains("100 %"));
     }

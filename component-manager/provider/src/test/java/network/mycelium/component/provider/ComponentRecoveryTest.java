@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import network.mycelium.component.Change.Kind;
 import network.mycelium.component.ComponentEvent;
+import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.repository.RepositoryException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,19 @@ class ComponentRecoveryTest {
         assertThat(threads).hasSize(2).containsOnly(threads.getFirst());
         bench.change(Kind.UNLOAD, "b");
         await().until(() -> !threads.getFirst().isAlive());
+    }
+
+    @Test
+    void a_component_whose_bundle_is_being_started_again_is_starting() throws Exception {
+        var component = bench.component("a@1.0.0");
+        List<Verdict.Kind> seen = new java.util.concurrent.CopyOnWriteArrayList<>();
+        bench.context.addBundleListener((org.osgi.framework.SynchronousBundleListener) event -> {
+            if (event.getType() == org.osgi.framework.BundleEvent.STARTING) {
+                seen.add(bench.care.status(component).kind());
+            }
+        });
+        bench.care.restart(component, SOON);
+        assertThat(seen).containsExactly(Verdict.Kind.STARTING);
     }
 
     @Test

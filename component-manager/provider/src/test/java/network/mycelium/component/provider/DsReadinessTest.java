@@ -18,6 +18,7 @@ import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.framework.Verdict.Kind;
 import network.mycelium.component.provider.framework.WorkDeadline;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -167,6 +168,20 @@ class DsReadinessTest {
 
         assertThat(readiness.status(bundles).kind()).isEqualTo(Kind.UNSATISFIED);
         readiness.close();
+    }
+
+    @Test
+    void a_restored_component_that_lacks_a_service_is_starting_until_the_boot_is_over() throws Exception {
+        var source = bench.context.registerService(Readable.class, _ -> -1, null);
+        bench.ready = SOON;
+        bench.publish(own("1.0.0", ds("reader", IMMEDIATE, NEEDS))).load("a");
+        source.unregister();
+        var now = new AtomicLong();
+        bench.care.booted(new ProgressDeadline(SOON, () -> 0, now::get));
+        var component = bench.component("a@1.0.0");
+        assertThat(bench.care.verdict(component).kind()).isEqualTo(Kind.STARTING);
+        now.set(SOON.toNanos());
+        assertThat(bench.care.verdict(component).kind()).isEqualTo(Kind.UNSATISFIED);
     }
 
     @Test

@@ -4,17 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.component.ComponentEvent;
-import network.mycelium.component.ComponentException;
 import network.mycelium.component.Lease;
-import network.mycelium.component.provider.event.Events;
 import network.mycelium.component.provider.framework.Verdict;
 import network.mycelium.component.provider.state.Journal;
 import network.mycelium.component.provider.state.NodeSet;
@@ -32,77 +27,8 @@ class SupervisorTest {
     Path temp;
 
     private long now = 1_000_000;
-    private int heapPercent;
-    private final Ward ward = new Ward();
+    private final FakeWard ward = new FakeWard();
     private Supervisor supervisor;
-
-    private final class Ward implements Supervisor.Ward {
-        final Map<String, String> problems = new HashMap<>();
-        final List<String> done = new ArrayList<>();
-        final List<ComponentEvent> told = new CopyOnWriteArrayList<>();
-        final Events events = new Events();
-        Changes changes;
-        boolean complete = true;
-        boolean stopping;
-        boolean halted;
-        boolean heals;
-        Verdict.Kind kind = Verdict.Kind.FAILED;
-
-        @Override
-        public Changes changes() {
-            return changes;
-        }
-
-        @Override
-        public boolean isStopping() {
-            return stopping;
-        }
-
-        @Override
-        public boolean isHalted(ComponentRecord component) {
-            return halted;
-        }
-
-        @Override
-        public boolean isComplete(ComponentRecord component) {
-            return complete;
-        }
-
-        @Override
-        public Verdict verdict(ComponentRecord component) {
-            return new Verdict(problem(component).isEmpty() ? Verdict.Kind.READY : kind, problem(component));
-        }
-
-        private String problem(ComponentRecord component) {
-            return problems.getOrDefault(component.key(), "");
-        }
-
-        @Override
-        public void fetchMissing() {
-            assertThat(changes.lock().isHeldByCurrentThread()).isFalse();
-            done.add("fetch");
-        }
-
-        @Override
-        public String restart(ComponentRecord component, Duration timeout) {
-            done.add("restart " + component.key());
-            if (heals) {
-                problems.clear();
-            }
-            return problem(component);
-        }
-
-        @Override
-        public void unload(ComponentRecord component, String cause) {
-            done.add("unload " + component.key() + " by " + cause);
-            heapPercent -= 20;
-        }
-
-        @Override
-        public void giveUp(ComponentRecord component, String problem) throws ComponentException {
-            done.add("give up " + component.key());
-        }
-    }
 
     private static ComponentRecord record(String name, String... wishes) {
         return new ComponentRecord(name, "1.0.0", name, List.of(name), List.of(wishes), false, false, "", List.of());
@@ -115,7 +41,7 @@ class SupervisorTest {
         journal.append(new NodeSet(1, all, Map.of(), Map.of()));
         journal.close();
         ward.changes = new Changes(null, null, journal, new Runtimes(() -> now), ward.events);
-        supervisor = new Supervisor(ward, TestConfig::defaults, () -> now, percent -> heapPercent > percent);
+        supervisor = new Supervisor(ward, TestConfig::defaults, () -> now, percent -> ward.heapPercent > percent);
     }
 
     @BeforeEach
@@ -314,7 +240,7 @@ class SupervisorTest {
             ward.changes.runtimes().of(name + "@1.0.0");
             now += 10;
         }
-        heapPercent = 110;
+        ward.heapPercent = 110;
         lookAfter(0);
         assertThat(ward.done).containsExactly("unload older@1.0.0 by memory", "unload old@1.0.0 by memory");
         ward.done.clear();
@@ -373,6 +299,36 @@ class SupervisorTest {
             lookAfter(61_000);
         }
         assertThat(events()).containsExactly("FAILED waits for 3000", "RESTARTED runs again after: waits for 3000");
+    }
+
+    @Test
+    void a_long_download_and_its_installation_are_neither_a_failure_nor_restarts() throws Exception {
+        make(record("a", "operator"));
+        ward.complete = false;
+        ward.problems.put("a@1.0.0", "lib is on its way");
+        for (int i = 0; i < 20; i++) {
+            ward.kind = i % 4 == 3 ? Verdict.Kind.DOWNLOADED : Verdict.Kind.DOWNLOADING;
+            lookAfter(61_000);
+        }
+        ward.complete = true;
+        ward.kind = Verdict.Kind.FAILED;
+        ward.heals = true;
+        lookAfter(61_000);
+        lookAfter(61_000);
+        assertThat(ward.problems).isEmpty();
+        assertThat(ward.changes.runtimes().of("a@1.0.0").restarts()).isZero();
+        assertThat(ward.told).isEmpty();
+    }
+
+    @Test
+    void what_is_still_starting_is_left_alone() throws Exception {
+        make(record("a", "operator"));
+        ward.kind = Verdict.Kind.STARTING;
+        ward.problems.put("a@1.0.0", "its health check has not responded yet");
+        for (int i = 0; i < 10; i++) {
+            lookAfter(61_000);
+        }
+        assertThat(ward.done).isEmpty();
     }
 
     @Test

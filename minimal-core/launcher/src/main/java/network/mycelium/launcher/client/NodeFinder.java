@@ -6,16 +6,24 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.ToLongFunction;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Finds the running node of a home for those who have something to say to it. One whose process lives and does not
 /// take commands is on its way up, as after `node restart`, or on its way down: it is waited for.
 final class NodeFinder {
-    /// A node that has no shell by then ends by itself.
+    /// For a process that makes no progress.
     static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static final Duration BETWEEN = Duration.ofMillis(100);
+
+    /// Each such amount of CPU time is progress. An idle node uses less within the timeout.
+    private static final Duration CPU_STEP = Duration.ofMillis(200);
+
+    /// An endless loop also uses CPU time.
+    private static final Duration LONGEST = Duration.ofMinutes(10);
 
     /// One try to reach the node.
     interface Attempt<T> {
@@ -25,11 +33,22 @@ final class NodeFinder {
 
     private NodeFinder() {}
 
-    /// @param patience for how long a process that does not take commands is waited for
+    /// @param patience for how long a process that takes no commands and makes no progress is waited for
     /// @throws LaunchException of the last attempt if there is no node; another one if there is, and it takes no
     ///     commands for so long
     static <T> T find(Path home, Duration patience, Attempt<T> attempt) throws LaunchException {
+        return find(home, patience, attempt, NodeFinder::cpuSteps);
+    }
+
+    private static long cpuSteps(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO).dividedBy(CPU_STEP);
+    }
+
+    /// @param progress a count that changes while a process starts or ends
+    static <T> T find(Path home, Duration timeout, Attempt<T> attempt, ToLongFunction<ProcessHandle> progress)
+            throws LaunchException {
         long begun = System.nanoTime();
+        ProgressDeadline deadline = null;
         while (true) {
             try {
                 return attempt.reach();
@@ -37,11 +56,17 @@ final class NodeFinder {
                 ProcessHandle process = process(home)
                         .filter(one -> !one.equals(ProcessHandle.current()) && StoppedNode.isJava(one))
                         .orElseThrow(() -> e);
-                if (System.nanoTime() - begun >= patience.toNanos()) {
+                if (deadline == null) {
+                    deadline = ProgressDeadline.watching(
+                            timeout,
+                            () -> process(home).map(progress::applyAsLong).orElse(0L));
+                }
+                Duration waited = Duration.ofNanos(System.nanoTime() - begun);
+                if (deadline.expired() || waited.compareTo(LONGEST) > 0) {
                     throw new LaunchException(
                             ExitCode.NO_NODE,
                             "The node in %s (process %d) takes no commands: after %d s it is still starting or ending. Its log in %s says more."
-                                    .formatted(home, process.pid(), patience.toSeconds(), home.resolve("log")),
+                                    .formatted(home, process.pid(), waited.toSeconds(), home.resolve("log")),
                             e);
                 }
             }

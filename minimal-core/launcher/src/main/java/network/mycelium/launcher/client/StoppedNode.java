@@ -14,8 +14,8 @@ import network.mycelium.launcher.cli.LaunchException;
 final class StoppedNode {
     private static final Pattern STOP = Pattern.compile("node[ :]stop( --json)?");
     private static final Duration LOOK = Duration.ofMillis(20);
-    /// A node ends itself within half a minute, unless it also writes the cache by which the next one starts.
-    private static final Duration PATIENCE = Duration.ofMinutes(5);
+    /// A node ends itself much sooner, unless it is short of CPU time or writes the AOT cache.
+    private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private StoppedNode() {}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
+import org.osgi.framework.launch.Framework;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
 import org.osgi.framework.wiring.FrameworkWiring;
 
@@ -83,5 +85,20 @@ record CoreBundles(NavigableMap<Integer, List<Path>> levels) {
 
     private static boolean isFragment(Bundle bundle) {
         return bundle.getHeaders("").get(Constants.FRAGMENT_HOST) != null;
+    }
+
+    /// How many bundles are active; none in a framework that has stopped.
+    static long countActive(Framework framework) {
+        BundleContext context = framework.getBundleContext();
+        try {
+            return context == null
+                    ? 0
+                    : Arrays.stream(context.getBundles())
+                            .filter(bundle -> bundle.getState() == Bundle.ACTIVE)
+                            .count();
+        } catch (IllegalStateException e) {
+            // It stopped just now.
+            return 0;
+        }
     }
 }

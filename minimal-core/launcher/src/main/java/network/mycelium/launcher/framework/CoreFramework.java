@@ -24,6 +24,8 @@ import network.mycelium.launcher.log.NodeLog;
 import network.mycelium.launcher.update.ProcessRestart;
 import network.mycelium.launcher.verify.CoreChoice;
 import network.mycelium.launcher.verify.CoreManifest;
+import network.mycelium.support.deadline.LoadAdjustedClock;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleException;
@@ -43,7 +45,7 @@ public final class CoreFramework {
     /// Where it is, the node belongs to a network.
     static final String GENESIS = "state/network/genesis";
 
-    /// How long things may take.
+    /// How long things may take. A boot that makes progress, or waits for a CPU, gets longer.
     ///
     /// @param trial until a core that never came up here is up
     /// @param proof that it must then run to count as one that did
@@ -309,7 +311,7 @@ public final class CoreFramework {
         try {
             CompletableFuture<Object> either = CompletableFuture.anyOf(started, ended);
             if (choice.isTrial()) {
-                either.get(limits.trial().toMillis(), TimeUnit.MILLISECONDS);
+                whileBundlesChange(framework, limits.trial()).get(either);
             } else {
                 either.get();
             }
@@ -329,7 +331,7 @@ public final class CoreFramework {
         framework.getBundleContext().addBundleListener((SynchronousBundleListener) event -> {
             if (event.getType() == BundleEvent.STOPPING && event.getBundle().getBundleId() == 0) {
                 Thread.ofPlatform().daemon().name("stop-limit").start(() -> {
-                    if (stopped(framework)) {
+                    if (stopped(framework, STOP_TIMEOUT)) {
                         return;
                     }
                     boolean goesOn = !shuttingDown
@@ -351,9 +353,18 @@ public final class CoreFramework {
         });
     }
 
-    private static boolean stopped(Framework framework) {
+    /// Renewed by each bundle that starts or stops.
+    private static ProgressDeadline whileBundlesChange(Framework framework, Duration timeout) {
+        return new ProgressDeadline(timeout, () -> CoreBundles.countActive(framework), new LoadAdjustedClock());
+    }
+
+    private static boolean stopped(Framework framework, Duration timeout) {
         try {
-            return framework.waitForStop(STOP_TIMEOUT.toMillis()).getType() != FrameworkEvent.WAIT_TIMEDOUT;
+            return whileBundlesChange(framework, timeout)
+                    .await((step, unit) -> framework
+                                    .waitForStop(Math.max(1, unit.toMillis(step)))
+                                    .getType()
+                            != FrameworkEvent.WAIT_TIMEDOUT);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
@@ -364,11 +375,9 @@ public final class CoreFramework {
     private static void stop(Framework framework, Duration limit) {
         try {
             framework.stop();
-            framework.waitForStop(limit.toMillis());
+            stopped(framework, limit);
         } catch (BundleException e) {
             LOG.log(Level.ERROR, "stopping failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceListener;
 import org.osgi.framework.ServiceReference;
@@ -38,7 +39,7 @@ record CoreServices(List<String> rescue, List<String> management, List<String> n
                 .toList();
     }
 
-    /// Waits until all of them are offered.
+    /// Waits until all of them are offered. Each one that arrives renews the limit.
     ///
     /// @param over whether there is no use in waiting any longer
     /// @return what is still missing
@@ -48,13 +49,19 @@ record CoreServices(List<String> rescue, List<String> management, List<String> n
         ServiceListener listener = event -> changed.release();
         context.addServiceListener(listener);
         try {
-            long deadline = System.nanoTime() + limit.toNanos();
+            var deadline = ProgressDeadline.loadAdjusted(limit);
             List<String> missing = missing(context, names);
-            while (!missing.isEmpty() && !over.getAsBoolean() && System.nanoTime() - deadline < 0) {
+            int fewest = missing.size();
+            while (!missing.isEmpty() && !over.getAsBoolean() && !deadline.expired()) {
                 if (changed.tryAcquire(LOOK_AGAIN.toMillis(), TimeUnit.MILLISECONDS)) {
                     changed.drainPermits();
                 }
-                missing = missing(context, names);
+                List<String> left = missing(context, names);
+                if (left.size() < fewest) {
+                    fewest = left.size();
+                    deadline.progressed();
+                }
+                missing = left;
             }
             return missing;
         } finally {

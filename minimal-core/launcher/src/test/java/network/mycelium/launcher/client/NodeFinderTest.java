@@ -61,6 +61,13 @@ class NodeFinderTest {
     }
 
     @Test
+    void a_node_that_makes_progress_is_waited_for_beyond_the_timeout() throws Exception {
+        var progress = new AtomicInteger();
+        assertThat(NodeFinder.find(home, Duration.ofMillis(150), () -> reachedAt(5), _ -> progress.incrementAndGet()))
+                .isEqualTo("reached");
+    }
+
+    @Test
     void nobody_waits_where_no_node_is() throws Exception {
         node.destroyForcibly().waitFor();
         assertNoNode();

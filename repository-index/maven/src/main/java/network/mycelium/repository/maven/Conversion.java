@@ -45,6 +45,7 @@ final class Conversion {
     private final Request request;
     private final MavenSession maven;
     private final Consumer<String> warnings;
+    private final Consumer<String> progress;
     private final SourceFiles files;
     private final FeatureCatalog catalog;
     /// By source, in the order in which they were found.
@@ -53,11 +54,12 @@ final class Conversion {
     private final Map<List<String>, Optional<PreparedBundle>> members = new HashMap<>();
     private final List<BundleFile> result = new ArrayList<>();
 
-    Conversion(Request request, MavenSession maven, Consumer<String> warnings) {
+    Conversion(Request request, MavenSession maven, Consumer<String> warnings, Consumer<String> progress) {
+        this.progress = progress;
         this.request = request;
         this.maven = maven;
         this.warnings = warnings;
-        this.files = new SourceFiles(maven, request.workDirectory());
+        this.files = new SourceFiles(maven, request.workDirectory(), progress);
         this.catalog = new FeatureCatalog(files::fetch, warnings);
     }
 
@@ -214,6 +216,7 @@ final class Conversion {
     private Map<String, String> wrap(
             String source, SourceJar jar, List<SourceJar> dependencies, Map<String, String> instructions)
             throws IOException {
+        progress.accept("wrapping " + source);
         return JarWrapper.headers(jar, dependencies, instructions, problem -> warnings.accept(source + ": " + problem));
     }
 

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
@@ -79,18 +80,28 @@ public final class MavenConverter implements SourceConverter, HealthCheck, Metri
     }
 
     MavenSession session(Consumer<String> warnings) throws RepositoryException {
-        return new MavenSession(settings(), warnings, bytes -> {
+        return session(warnings, _ -> {});
+    }
+
+    private MavenSession session(Consumer<String> warnings, Consumer<String> progress) throws RepositoryException {
+        LongConsumer downloaded = bytes -> {
             downloads.add();
             downloadedBytes.add(bytes);
-        });
+        };
+        return new MavenSession(settings(), warnings, downloaded, progress);
     }
 
     @Override
     public Result convert(Request request) throws RepositoryException {
+        return convert(request, _ -> {});
+    }
+
+    @Override
+    public Result convert(Request request, Consumer<String> progress) throws RepositoryException {
         Set<String> warnings = new CopyOnWriteArraySet<>();
         String outcome = "failed";
-        try (MavenSession session = session(warnings::add)) {
-            List<BundleFile> bundles = new Conversion(request, session, warnings::add).run();
+        try (MavenSession session = session(warnings::add, progress)) {
+            List<BundleFile> bundles = new Conversion(request, session, warnings::add, progress).run();
             outcome = "succeeded";
             return new Result(List.copyOf(bundles), List.copyOf(warnings));
         } finally {

@@ -10,6 +10,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.maven.resolver.Coordinates;
@@ -23,9 +24,11 @@ final class SourceFiles {
 
     private final MavenSession maven;
     private final Path directory;
+    private final Consumer<String> progress;
     private final Map<String, Path> downloaded = new HashMap<>();
 
-    SourceFiles(MavenSession maven, Path directory) {
+    SourceFiles(MavenSession maven, Path directory, Consumer<String> progress) {
+        this.progress = progress;
         this.maven = maven;
         this.directory = directory;
     }
@@ -71,6 +74,7 @@ final class SourceFiles {
         if (downloaded.containsKey(url)) {
             return downloaded.get(url);
         }
+        progress.accept("downloading " + url.replaceFirst("\\?.*", "").replaceFirst(".*/", ""));
         URLConnection connection = URI.create(url).toURL().openConnection();
         connection.setConnectTimeout(TIMEOUT_MILLIS);
         connection.setReadTimeout(TIMEOUT_MILLIS);

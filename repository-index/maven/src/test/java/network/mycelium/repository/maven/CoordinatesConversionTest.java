@@ -77,6 +77,18 @@ class CoordinatesConversionTest {
     }
 
     @Test
+    void each_download_and_each_wrapped_jar_is_reported() throws Exception {
+        maven.deploy("lib", "1.0", plain("l.Lib"));
+        maven.deploy("app", "1.0", bundle("app", "1.0.0"), dependency("lib", "1.0", ""));
+        maven.convert("mvn:org.example/app/1.0");
+        assertThat(maven.progress)
+                .anyMatch(line -> line.startsWith("downloading app-1.0.jar, "))
+                .anyMatch(line -> line.startsWith("downloading lib-1.0.jar, "))
+                .filteredOn(line -> line.startsWith("wrapping"))
+                .containsExactly("wrapping mvn:org.example/lib/1.0");
+    }
+
+    @Test
     void a_missing_dependency_is_named() throws Exception {
         maven.deploy("app", "1.0", bundle("app", "1.0.0"), dependency("gone", "1.0", ""));
         assertThatThrownBy(() -> maven.convert("mvn:org.example/app/1.0"))

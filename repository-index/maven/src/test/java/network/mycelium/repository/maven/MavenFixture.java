@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
@@ -29,6 +30,7 @@ final class MavenFixture {
     final Path remote;
     final Path local;
     final MavenConverter converter;
+    final List<String> progress = new CopyOnWriteArrayList<>();
 
     MavenFixture(Path directory) throws IOException {
         this.directory = directory;
@@ -142,7 +144,7 @@ final class MavenFixture {
 
     Result convert(Set<String> features, String... sources) throws IOException, RepositoryException {
         Path work = Files.createTempDirectory(directory, "work");
-        return converter.convert(new Request(List.of(sources), List.of(), features, work));
+        return converter.convert(new Request(List.of(sources), List.of(), features, work), progress::add);
     }
 
     /// The bundles by `NAME VERSION`.

@@ -4,8 +4,9 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// What commands need and what comes a moment after its bundle, such as the place of a node in its network: a
-/// service, there as long as its bundle. A shell waits for it, but not longer than ten seconds after it began
-/// itself; later it is not there for another reason, and the command is refused with that.
+/// service, there as long as its bundle. A shell waits for it until ten seconds after all bundles have started, and
+/// longer on a node that is short of CPU time. Later it is missing for another reason, and the command is refused with
+/// that.
 @ConsumerType
 public interface Readiness {
     /// Whether a command needs it. Also asked about names that no bundle brings, or not yet.

@@ -3,7 +3,7 @@ package network.mycelium.node.health;
 import java.util.List;
 
 /// Looks at one thing that can be wrong with a node. `node health` asks all that are registered as services, from
-/// several threads, and waits five seconds for each.
+/// several threads, and waits five seconds for each, or longer while the node is short of CPU time.
 public interface HealthCheck {
     /// What is looked at, in a word.
     String name();

@@ -4,7 +4,7 @@ import java.util.List;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// The metrics of one bundle: a service. [Metrics] is one that counts; others may read what is counted elsewhere. One
-/// that throws, takes longer than a second or has more than [#MAX_SAMPLES] is left out, and named by a metric of the
+/// that throws, takes longer than 3 s or has more than [#MAX_SAMPLES] is left out, and named by a metric of the
 /// node.
 @ConsumerType
 public interface MetricSource {

@@ -11,7 +11,7 @@ public interface NodeMetrics {
 
     /// Writes them in the
     /// [text format of Prometheus](https://prometheus.io/docs/instrumenting/exposition_formats/). It waits for slow
-    /// sources for a second at most. Of two metrics of one name the one of the lower service id is written.
+    /// sources for 3 s at most. Of two metrics of one name the one of the lower service id is written.
     ///
     /// @throws IOException if the writer takes no more
     void write(Appendable out) throws IOException;

@@ -9,7 +9,7 @@ public interface NodeStatus {
     /// Lines in a report at most; those of the lowest service ids.
     int MAX_LINES = 32;
 
-    /// What is shown at this node, by name, in the order of the names. It waits for a second at most.
+    /// What is shown at this node, by name, in the order of the names. It waits for 3 s at most.
     Map<String, Object> lines();
 
     /// What the network is told, by name: texts of [StatusLine#MAX_REPORT] characters at most. It is a few seconds old

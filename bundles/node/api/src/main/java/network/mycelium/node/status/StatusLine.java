@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ConsumerType;
 /// One thing that a bundle tells of itself: a service, there while there is something to tell. It is asked about once a
 /// second for the network, and when somebody wants to see the node's status; from any thread, never from two at once.
 ///
-/// One that throws or takes longer than a second is named in its place, and keeps no other up. Of two of one name the
+/// One that throws or takes longer than 3 s is named in its place, and keeps no other up. Of two of one name the
 /// one of the lower service id is shown.
 @ConsumerType
 public interface StatusLine {

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import network.mycelium.node.command.NodeControl;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.service.component.annotations.Activate;
@@ -42,7 +43,8 @@ public final class NodeEnd implements NodeControl {
 
     private void stopAfter(Thread command) {
         try {
-            command.join(patience);
+            ProgressDeadline.loadAdjusted(patience)
+                    .await((step, unit) -> command.join(Duration.of(step, unit.toChronoUnit())));
             Thread.sleep(FAREWELL);
             context.getBundle(0).stop();
         } catch (BundleException | InterruptedException e) {

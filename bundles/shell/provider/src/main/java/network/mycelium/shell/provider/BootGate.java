@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -14,7 +13,11 @@ import network.mycelium.node.command.Readiness;
 import network.mycelium.node.command.ServiceMissingException;
 import network.mycelium.shell.provider.command.CommandFailure;
 import network.mycelium.shell.provider.command.CoreCommands;
+import network.mycelium.support.deadline.LoadAdjustedClock;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.BundleListener;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.FrameworkListener;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
@@ -26,21 +29,20 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// Delays commands after the boot, while the shell responds and other bundles are still starting. A command waits here
-/// for the bundles that it needs. It waits at most `PATIENCE` after the shell started, and as long again after all
-/// bundles had their turn to start, which is late on a busy host. The limit keeps the shell usable for repairs.
+/// for the bundles that it needs, as long as the boot makes progress, and for `TIMEOUT` after all bundles had their
+/// turn to start. Time in which the node waits for a CPU does not count. The limit keeps the shell usable for repairs.
 @Component(service = BootGate.class)
 public final class BootGate {
-    static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration LOOK = Duration.ofMillis(10);
+    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration LOOK = Duration.ofMillis(20);
     private static final Logger LOG = System.getLogger(BootGate.class.getName());
 
     private final BundleContext context;
-    private final Duration patience;
-    private final LongSupplier nanos;
+    private final ProgressDeadline deadline;
     private final CountDownLatch core = new CountDownLatch(1);
     private final CountDownLatch all = new CountDownLatch(1);
     private final FrameworkListener listener;
-    private volatile long end;
+    private final BundleListener progress = this::bundleChanged;
     private volatile boolean started;
 
     // In ascending order: what comes first in a boot is the last.
@@ -49,21 +51,20 @@ public final class BootGate {
 
     @Activate
     public BootGate(BundleContext context) {
-        this(context, PATIENCE, System::nanoTime);
+        this(context, TIMEOUT, new LoadAdjustedClock());
     }
 
     /// @param nanos a clock, as [System#nanoTime]
-    BootGate(BundleContext context, Duration patience, LongSupplier nanos) {
+    BootGate(BundleContext context, Duration timeout, LongSupplier nanos) {
         this.context = context;
-        this.patience = patience;
-        this.nanos = nanos;
-        this.end = nanos.getAsLong() + patience.toNanos();
+        this.deadline = new ProgressDeadline(timeout, () -> 0, nanos);
         this.listener = event -> {
             if (event.getType() == FrameworkEvent.STARTED) {
                 open();
             }
         };
         context.addFrameworkListener(listener);
+        context.addBundleListener(progress);
         var system = context.getBundle(0).adapt(FrameworkStartLevel.class);
         // A shell that is started later finds the node up.
         if (system.getStartLevel() >= beginningLevel()) {
@@ -71,9 +72,15 @@ public final class BootGate {
         }
     }
 
+    private void bundleChanged(BundleEvent event) {
+        if (!started && event.getType() == BundleEvent.STARTED) {
+            deadline.progressed();
+        }
+    }
+
     private void open() {
+        deadline.progressed();
         started = true;
-        end = nanos.getAsLong() + patience.toNanos();
         core.countDown();
         all.countDown();
     }
@@ -94,6 +101,7 @@ public final class BootGate {
 
     @Deactivate
     void deactivate() {
+        context.removeBundleListener(progress);
         context.removeFrameworkListener(listener);
     }
 
@@ -114,23 +122,25 @@ public final class BootGate {
         if (!started) {
             throw new CommandFailure(
                     ServiceMissingException.EXIT,
-                    "The node is still starting, and does not have this command yet. Retry in a moment.",
+                    "The node is still starting, and cannot run this command yet. Retry in a moment.",
                     null);
         }
     }
 
     private void await(CountDownLatch latch) throws InterruptedException {
-        if (!latch.await(Math.max(0, end - nanos.getAsLong()), TimeUnit.NANOSECONDS)) {
-            latch.countDown();
+        if (latch.getCount() > 0) {
+            deadline.await(latch::await);
         }
     }
 
     /// Waits for what a command needs.
     ///
+    /// @throws CommandFailure if the node is still starting
     /// @throws IllegalStateException if it is not there, with why and what to do
     void awaitNeeds(String scope, String command) throws InterruptedException {
         for (Readiness one : List.copyOf(needs).reversed()) {
             if (holds(one, need -> need.isNeededBy(scope, command)) && !await(() -> isReady(one))) {
+                requireStarted();
                 throw new IllegalStateException(one.problem());
             }
         }
@@ -144,10 +154,9 @@ public final class BootGate {
     /// @return whether it came
     boolean await(BooleanSupplier there) throws InterruptedException {
         while (!there.getAsBoolean()) {
-            if (nanos.getAsLong() - end >= 0) {
+            if (!deadline.sleep(LOOK)) {
                 return false;
             }
-            Thread.sleep(LOOK);
         }
         return true;
     }

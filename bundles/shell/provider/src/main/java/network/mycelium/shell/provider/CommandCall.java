@@ -17,6 +17,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.shell.Shell;
 import network.mycelium.shell.provider.terminal.CallerInput;
 import network.mycelium.shell.provider.terminal.TerminalStream;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// One command on a thread of its own, which can be cancelled: the thread is interrupted, again and again for
 /// [#GRACE], then abandoned. Its output goes through a [TerminalStream], and nowhere once it was cancelled.
@@ -190,20 +191,20 @@ final class CommandCall implements Shell.Call {
 
     @Override
     public int await() {
-        return await(Duration.ofNanos(Long.MAX_VALUE));
+        return await(Duration.ofNanos(Long.MAX_VALUE / 2));
     }
 
     @Override
     public int await(Duration limit) {
         boolean interrupted = false;
-        long until = System.nanoTime() + limit.toNanos();
+        var deadline = ProgressDeadline.loadAdjusted(limit);
         try {
             while (true) {
                 try {
-                    return ended.get(Math.max(1, until - System.nanoTime()), TimeUnit.NANOSECONDS);
+                    return deadline.get(ended);
                 } catch (TimeoutException e) {
                     cancel("it ran for %d seconds, which is the limit".formatted(limit.toSeconds()));
-                    until = System.nanoTime() + 2 * GRACE.toNanos();
+                    deadline = ProgressDeadline.after(GRACE.multipliedBy(2));
                 } catch (InterruptedException e) {
                     interrupted = true;
                     cancel("its caller was interrupted");

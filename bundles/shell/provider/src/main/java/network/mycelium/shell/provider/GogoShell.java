@@ -230,7 +230,8 @@ public final class GogoShell implements Shell {
             return;
         }
         String[] name = called.command().name().split(":", 2);
-        if (!CommandGroups.CORE.contains(name[0])) {
+        // Health checks would report what is only still starting.
+        if (!CommandGroups.CORE.contains(name[0]) || called.command().name().equals("node:health")) {
             boot.awaitAll();
             // `network leave` must work on a node that cannot join, and Felix's commands need no network.
             if (called.command().ours() && !name[0].equals("network")) {

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.BundleListener;
 import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.FrameworkListener;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
@@ -25,6 +27,8 @@ import org.osgi.framework.startlevel.FrameworkStartLevel;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class BootGateTest {
     private final AtomicReference<FrameworkListener> listener = new AtomicReference<>();
+
+    private final AtomicReference<BundleListener> bundles = new AtomicReference<>();
 
     private BootGate gate(int level) {
         return gate(level, Duration.ofHours(1));
@@ -41,10 +45,14 @@ class BootGateTest {
                 Fakes.of(
                         BundleContext.class,
                         Map.of(
-                                "getBundle", a -> system,
-                                "getProperty", a -> "35",
+                                "getBundle",
+                                a -> system,
+                                "getProperty",
+                                a -> "35",
+                                "addBundleListener",
+                                Fakes.doing(a -> bundles.set((BundleListener) a.getFirst())),
                                 "addFrameworkListener",
-                                        Fakes.doing(a -> listener.set((FrameworkListener) a.getFirst())))),
+                                Fakes.doing(a -> listener.set((FrameworkListener) a.getFirst())))),
                 patience,
                 nanos);
     }
@@ -128,13 +136,35 @@ class BootGateTest {
     @Test
     void a_command_waits_also_after_a_boot_that_took_long() throws Exception {
         var now = new AtomicLong();
-        BootGate gate = gate(15, BootGate.PATIENCE, now::get);
+        BootGate gate = gate(15, BootGate.TIMEOUT, now::get);
         var looks = new AtomicInteger();
         gate.needs = List.of(need("network", () -> looks.incrementAndGet() > 3));
-        now.set(BootGate.PATIENCE.multipliedBy(2).toNanos());
+        now.set(BootGate.TIMEOUT.multipliedBy(2).toNanos());
         started();
         gate.awaitNeeds("network", "members");
         assertThat(looks).hasValue(4);
+    }
+
+    @Test
+    void a_command_waits_for_as_long_as_bundles_start() throws Exception {
+        var now = new AtomicLong();
+        BootGate gate = gate(15, BootGate.TIMEOUT, now::get);
+        var looks = new AtomicInteger();
+        gate.needs = List.of(need("network", () -> {
+            now.addAndGet(BootGate.TIMEOUT.toNanos() / 2);
+            bundles.get().bundleChanged(new BundleEvent(BundleEvent.STARTED, Fakes.of(Bundle.class, Map.of())));
+            return looks.incrementAndGet() > 5;
+        }));
+        gate.awaitNeeds("network", "members");
+    }
+
+    @Test
+    void what_is_missing_during_the_boot_is_not_reported_as_broken() {
+        BootGate gate = gate(15, Duration.ZERO);
+        gate.needs = List.of(need("network", () -> false));
+        assertThatThrownBy(() -> gate.awaitNeeds("network", "init"))
+                .hasMessageContaining("still starting")
+                .satisfies(e -> assertThat(((CommandFailure) e).exit()).isEqualTo(69));
     }
 
     @Test

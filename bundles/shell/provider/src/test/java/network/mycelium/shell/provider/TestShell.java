@@ -104,6 +104,7 @@ public final class TestShell {
                 Map.of(
                         "getBundle", a -> system,
                         "addFrameworkListener", a -> null,
+                        "addBundleListener", a -> null,
                         "addServiceListener", Fakes.doing(a -> listener = (ServiceListener) a.getFirst()),
                         "getProperty", a -> a.getFirst().equals("mycelium.home") ? home.toString() : null,
                         "getAllServiceReferences", a -> commands.toArray(ServiceReference<?>[]::new),

@@ -4,13 +4,16 @@ import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.keyword;
 
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.component.Change;
@@ -21,6 +24,7 @@ import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Plan;
+import network.mycelium.component.provider.CurrentChange;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -45,6 +49,8 @@ public final class ComponentCommands implements CommandGroup {
     /// How often a change is planned while others come before it.
     private static final int MOST_PLANS = 20;
 
+    private static final Duration REPORT_PERIOD = Duration.ofSeconds(10);
+
     private static final String VERSIONED = "The component, optionally with a version (@1.2.0) or a range (@[1.2,2))";
     private static final String FORCE = "Load a quarantined version, or unload a component that others hold";
     private static final String PLAN =
@@ -58,6 +64,9 @@ public final class ComponentCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile ComponentHistory history;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile CurrentChange current;
 
     @Activate
     public ComponentCommands(
@@ -231,6 +240,7 @@ public final class ComponentCommands implements CommandGroup {
         if (arguments.has("--dry-run")) {
             return show(manager.plan(change));
         }
+        awaitOtherChange(arguments.has("--json") ? _ -> {} : out::println);
         for (int tries = 1; ; tries++) {
             try {
                 return run(manager.plan(change), arguments, out);
@@ -240,6 +250,19 @@ public final class ComponentCommands implements CommandGroup {
                     throw e;
                 }
             }
+        }
+    }
+
+    /// Unlike the wait for the manager's lock, this one shows its cause and can be cancelled.
+    private void awaitOtherChange(Consumer<String> report) throws ComponentException {
+        CurrentChange other = current;
+        try {
+            for (Optional<String> step; other != null && (step = other.await(REPORT_PERIOD)).isPresent(); ) {
+                report.accept("Waiting for the change of " + step.get());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ComponentException(ComponentException.Kind.NOT_READY, "Interrupted; nothing was changed.", e);
         }
     }
 

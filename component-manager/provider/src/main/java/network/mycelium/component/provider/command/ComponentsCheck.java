@@ -49,7 +49,9 @@ public final class ComponentsCheck implements HealthCheck {
         if (c.state() == ComponentStatus.State.STARTING) {
             return new Problem(
                     "%s %s is STARTING: %s".formatted(c.name(), c.version(), c.problem()),
-                    "wait for the download; `repo list` and `p2p peers` show its sources");
+                    c.problem().contains("download")
+                            ? "wait for the download; `repo list` and `p2p peers` show its sources"
+                            : "wait; `component diag %s` shows what it waits for".formatted(c.name()));
         }
         return new Problem(
                 "%s %s is %s: %s".formatted(c.name(), c.version(), c.state(), c.problem()),

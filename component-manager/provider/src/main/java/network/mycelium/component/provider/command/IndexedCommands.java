@@ -93,7 +93,9 @@ public final class IndexedCommands implements LoadableCommands {
         Director there = director;
         return loaded.isEmpty()
                 ? there != null && there.isDirectedHere(component)
-                : loaded.stream().anyMatch(one -> one.state() == ComponentStatus.State.FAILED);
+                : loaded.stream()
+                        .anyMatch(one -> one.state() == ComponentStatus.State.FAILED
+                                || one.state() == ComponentStatus.State.STARTING);
     }
 
     private static Loadable loadable(String scope, String name, Provided provided) {

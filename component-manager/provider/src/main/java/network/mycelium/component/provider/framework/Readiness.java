@@ -34,6 +34,9 @@ import org.osgi.service.component.ComponentConstants;
 /// pass. A bundle that declares `mycelium.component` must also register the services of its `osgi.service`
 /// capabilities; for other bundles these are no guarantee (OSGi Compendium 135.4). Thread-safe.
 public final class Readiness {
+    /// Begins the problem of bundles that wait because of that.
+    public static final String NO_NETWORK = "this node is in no network";
+
     /// Health checks and failed activations announce no change, so they are polled this often.
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -56,6 +59,7 @@ public final class Readiness {
     private final InstalledBundles installed;
     private final LongSupplier nanos;
     private final DsRuntime runtime;
+    private final FelixHealthChecks checks;
     private final OperatorStops stops = new OperatorStops();
     private final SynchronousBundleListener listener = this::bundleChanged;
     /// Only those in which all is well.
@@ -74,6 +78,7 @@ public final class Readiness {
         this.installed = installed;
         this.nanos = nanos;
         this.runtime = new DsRuntime(context);
+        this.checks = new FelixHealthChecks(context, installed::startTimeout);
     }
 
     /// Must be called for [#status] to be right.
@@ -288,6 +293,8 @@ public final class Readiness {
                 String problem = problem(bundle, rules);
                 if (!problem.isEmpty()) {
                     problems.add(new Verdict(Kind.FAILED, id(bundle) + " " + problem));
+                } else {
+                    health(bundle).ifPresent(problems::add);
                 }
             }
         }
@@ -320,7 +327,7 @@ public final class Readiness {
                 .flatMap(one -> one.missingOfNetwork().stream())
                 .findFirst()
                 .filter(any -> Files.notExists(Path.of(context.getProperty("mycelium.home"), "state/network/genesis")))
-                .map(service -> "this node is in no network; run `network init` or `network join` first"
+                .map(service -> NO_NETWORK + "; run `network init` or `network join` first"
                         + " (%d DS components wait for services such as %s)".formatted(waiting.size(), service));
     }
 
@@ -349,13 +356,18 @@ public final class Readiness {
         if (!missing.isEmpty()) {
             return "has not registered its service " + named(missing);
         }
-        for (ServiceReference<?> reference : traits.registered(FelixHealthChecks.SERVICE)) {
-            String problem = FelixHealthChecks.problem(context, reference);
-            if (!problem.isEmpty()) {
-                return problem;
-            }
-        }
         return "";
+    }
+
+    private Optional<Verdict> health(Bundle bundle) {
+        return new BundleTraits(bundle)
+                .registered(FelixHealthChecks.SERVICE).stream()
+                        .map(reference -> checks.problem(reference)
+                                .map(problem -> new Verdict(problem.isEmpty() ? Kind.READY : Kind.FAILED, problem))
+                                .orElse(new Verdict(Kind.STARTING, "has a health check that has not responded yet")))
+                        .filter(verdict -> !verdict.isReady())
+                        .max(Comparator.comparing(Verdict::kind))
+                        .map(verdict -> new Verdict(verdict.kind(), id(bundle) + " " + verdict.problem()));
     }
 
     private static String named(Set<String> services) {

@@ -9,8 +9,11 @@ public record Verdict(Kind kind, String problem) {
     /// Of several problems, the one that is declared last here decides.
     public enum Kind {
         READY,
-        /// A bundle is being downloaded, or is about to be installed after that.
+        /// It is not ready yet, and nothing has failed: the node, or what it waits for, is still starting.
+        STARTING,
         DOWNLOADING,
+        /// A bundle is about to be installed after its download.
+        DOWNLOADED,
         /// A service is missing. A restart does not help, and SCR activates the component when the service
         /// arrives.
         UNSATISFIED,
@@ -24,7 +27,7 @@ public record Verdict(Kind kind, String problem) {
     public State state() {
         return switch (kind) {
             case READY -> State.ACTIVE;
-            case DOWNLOADING -> State.STARTING;
+            case STARTING, DOWNLOADING, DOWNLOADED -> State.STARTING;
             case STOPPED -> State.STOPPED;
             case UNSATISFIED, MISCONFIGURED, FAILED -> State.FAILED;
         };

@@ -21,7 +21,7 @@ import network.mycelium.support.deadline.ProgressDeadline;
 /// created since. An endless loop also uses CPU time, so the work gets at most [#MAX_TIMEOUTS] timeouts in all. Not
 /// thread-safe.
 public final class WorkDeadline {
-    static final int MAX_TIMEOUTS = 5;
+    static final int MAX_TIMEOUTS = 3;
 
     private static final Logger LOG = System.getLogger(WorkDeadline.class.getName());
     /// Threads make progress if they compute for this part of a timeout. Polling takes less.

@@ -39,7 +39,8 @@ public final class DescribedSettings {
             for (ServiceReference<?> service : services == null ? new ServiceReference<?>[0] : services) {
                 described.addService(service::getProperty);
             }
-        } catch (IllegalStateException e) {
+        } catch (RuntimeException e) {
+            // Felix throws various exceptions for the entries of a bundle that is being uninstalled or refreshed.
             LOG.log(Level.WARNING, "the settings that {0} describes cannot be read: {1}", bundle, e);
         }
     }

@@ -59,7 +59,10 @@ class WorkDeadlineTest {
 
     @Test
     void cpu_time_of_the_worker_is_progress() throws Exception {
-        assertThat(ends(deadline(SHORT).of(Thread.currentThread()), SHORT.multipliedBy(3), WorkDeadlineTest::compute))
+        assertThat(ends(
+                        deadline(SHORT).of(Thread.currentThread()),
+                        SHORT.multipliedBy(5).dividedBy(2),
+                        WorkDeadlineTest::compute))
                 .isTrue();
     }
 
@@ -69,13 +72,16 @@ class WorkDeadlineTest {
         try (ExecutorService helper = Executors.newSingleThreadExecutor()) {
             Runnable step = () -> CompletableFuture.runAsync(WorkDeadlineTest::compute, helper)
                     .join();
-            assertThat(ends(deadline, SHORT.multipliedBy(3), step)).isTrue();
+            assertThat(ends(deadline, SHORT.multipliedBy(5).dividedBy(2), step)).isTrue();
         }
     }
 
     @Test
     void events_are_progress() throws Exception {
-        assertThat(ends(deadline(MINUTE).counting(now::get), MINUTE.multipliedBy(3), () -> {}))
+        assertThat(ends(
+                        deadline(MINUTE).counting(now::get),
+                        MINUTE.multipliedBy(5).dividedBy(2),
+                        () -> {}))
                 .isTrue();
     }
 

@@ -63,7 +63,9 @@ public final class MavenSession implements AutoCloseable {
 
     /// @param warnings called from any thread
     /// @param downloads receives the size of each downloaded file, from any thread
-    public MavenSession(MavenSettings settings, Consumer<String> warnings, LongConsumer downloads) {
+    /// @param progress receives a line when a download begins, from any thread
+    public MavenSession(
+            MavenSettings settings, Consumer<String> warnings, LongConsumer downloads, Consumer<String> progress) {
         settings.warnings().forEach(warnings);
         system = new RepositorySystemSupplier() {
             @Override
@@ -94,6 +96,14 @@ public final class MavenSession implements AutoCloseable {
                     }
                 })
                 .setTransferListener(new AbstractTransferListener() {
+                    @Override
+                    public void transferStarted(TransferEvent event) {
+                        String name = event.getResource().getResourceName();
+                        long size = event.getResource().getContentLength();
+                        progress.accept("downloading " + name.substring(name.lastIndexOf('/') + 1)
+                                + (size < 0 ? "" : ", " + size + " bytes"));
+                    }
+
                     @Override
                     public void transferSucceeded(TransferEvent event) {
                         downloads.accept(event.getTransferredBytes());

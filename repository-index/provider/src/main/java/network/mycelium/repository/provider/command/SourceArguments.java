@@ -3,6 +3,7 @@ package network.mycelium.repository.provider.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +17,9 @@ import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandRunner;
+import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.login.CallerStreams;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.SourceConverter;
 import network.mycelium.repository.SourceConverter.BundleFile;
@@ -65,6 +68,13 @@ final class SourceArguments implements AutoCloseable {
         }
     }
 
+    /// Prints a line to the caller's standard error, unless the output is JSON: then only errors go there.
+    private synchronized void progress(String line) {
+        if (!arguments.has("--json") && arguments.input() instanceof CallerStreams caller) {
+            new PrintStream(caller.error(), true, StandardCharsets.UTF_8).println("  " + TerminalText.line(line));
+        }
+    }
+
     List<BundleFile> bundles() throws RepositoryException, CommandException {
         List<String> sources = arguments.all("SOURCE");
         var collector = new SourceCollector(new UrlReader(), arguments::path);
@@ -81,7 +91,7 @@ final class SourceArguments implements AutoCloseable {
         if (!collector.foreign().isEmpty()) {
             requireConverter(collector.foreign().getFirst());
         }
-        List<BundleFile> bundles = new ArrayList<>(collector.download(directory, warnings));
+        List<BundleFile> bundles = new ArrayList<>(collector.download(directory, warnings, this::progress));
         if (!collector.foreign().isEmpty()) {
             SourceConverter.Result result = convert(collector.foreign(), bundles);
             bundles.addAll(result.bundles());
@@ -105,6 +115,7 @@ final class SourceArguments implements AutoCloseable {
         if (!arguments.has("--yes")) {
             throw new CommandException(NOT_LOADED, why + ", which is not loaded. Add --yes to load it first.");
         }
+        progress("loading the component maven");
         loadConverter(why);
     }
 
@@ -120,7 +131,8 @@ final class SourceArguments implements AutoCloseable {
                     .flatMap(names -> Stream.of(names.split(",")))
                     .toList();
             List<Path> files = bundles.stream().map(BundleFile::file).toList();
-            return converter.convert(new SourceConverter.Request(sources, files, Set.copyOf(features), directory));
+            return converter.convert(
+                    new SourceConverter.Request(sources, files, Set.copyOf(features), directory), this::progress);
         } finally {
             context.ungetService(reference);
         }

@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -136,7 +137,8 @@ public final class SourceCollector {
     }
 
     /// The bundles that were named, and those of the indexes, downloaded and checked against their digests.
-    public List<BundleFile> download(Path directory, List<String> warnings) throws RepositoryException {
+    public List<BundleFile> download(Path directory, List<String> warnings, Consumer<String> progress)
+            throws RepositoryException {
         List<BundleFile> all = new ArrayList<>(bundles);
         Set<String> ids = new HashSet<>();
         Set<String> digests = new HashSet<>();
@@ -148,6 +150,7 @@ public final class SourceCollector {
                 warnings.add("%s is skipped: another file is listed as %s too.".formatted(ref.location(), ref.id()));
                 continue;
             }
+            progress.accept("downloading %s, %d bytes".formatted(ref.id(), ref.size()));
             Path file = directory.resolve(ref.sha256() + ".jar");
             try (InputStream in = new VerifiedStream(reader.open(ref.location()), ref)) {
                 Files.copy(in, file);

@@ -15,15 +15,17 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
 @Component(property = "service.ranking:Integer=-100", configurationPid = UrlBundleSource.PID)
 @Designate(ocd = UrlBundleSource.Config.class)
 public final class UrlBundleSource implements BundleSource {
-    /// At this pace the largest bundle takes less than an hour.
-    static final int MINIMUM_BYTES_PER_SECOND = 16 << 10;
+    /// Far below what a transfer gets of a slow link that it shares with others.
+    static final int MINIMUM_BYTES_PER_SECOND = 1 << 10;
+
+    static final int TIMEOUT_MILLIS = 30_000;
 
     static final String PID = "network.mycelium.repository.url";
 
     @ObjectClassDefinition(name = "Bundles by URL")
     @interface Config {
         @AttributeDefinition(description = "Milliseconds to wait for a connection and for each read", min = "0")
-        int timeout_millis() default 10_000;
+        int timeout_millis() default TIMEOUT_MILLIS;
 
         @AttributeDefinition(description = "The slowest transfer accepted, in bytes a second", min = "0")
         int minimum_bytes_per_second() default MINIMUM_BYTES_PER_SECOND;

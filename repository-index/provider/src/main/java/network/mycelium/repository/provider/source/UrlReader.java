@@ -25,7 +25,7 @@ public final class UrlReader {
 
     /// With the limits that apply unless they are configured.
     public UrlReader() {
-        this(Duration.ofSeconds(10), UrlBundleSource.MINIMUM_BYTES_PER_SECOND);
+        this(Duration.ofMillis(UrlBundleSource.TIMEOUT_MILLIS), UrlBundleSource.MINIMUM_BYTES_PER_SECOND);
     }
 
     /// @throws NoSuchFileException if there is no such file, on a web server too

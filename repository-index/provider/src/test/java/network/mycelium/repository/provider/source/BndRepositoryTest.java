@@ -230,14 +230,15 @@ class BndRepositoryTest {
         referring("b", Map.of());
         var collector = new SourceCollector(new UrlReader(), temp::resolve);
         collector.add(web("a.xml").toString());
-        assertThat(collector.download(Files.createTempDirectory(temp, "work"), new ArrayList<>()))
+        assertThat(collector.download(Files.createTempDirectory(temp, "work"), new ArrayList<>(), _ -> {}))
                 .extracting(BundleFile::source)
                 .containsExactly(
                         web("jars/a-1.0.0.jar").toString(),
                         web("jars/b-1.0.0.jar").toString());
 
         files.bundle("b", "1.0.0", "Changed", "yes");
-        assertThatThrownBy(() -> collector.download(Files.createTempDirectory(temp, "work"), new ArrayList<>()))
+        assertThatThrownBy(
+                        () -> collector.download(Files.createTempDirectory(temp, "work"), new ArrayList<>(), _ -> {}))
                 .hasMessageContainingAll("b 1.0.0 cannot be downloaded", "Nothing was published");
     }
 

@@ -97,13 +97,24 @@ public final class ListenCheck implements HealthCheck {
     /// What is wrong where there is no host.
     Finding absent() throws IOException {
         String why = reason();
+        if (why.isEmpty()) {
+            return new Finding(
+                    "",
+                    List.of(new Problem(
+                            "this node is not on the network yet: it is still starting",
+                            "retry in a moment; if it persists, see `node log --level ERROR`")));
+        }
+        // A key that is only locked is whole.
+        boolean damaged = why.contains("node.key") && !why.contains("locked");
+        String remedy = damaged
+                ? "restore the file in %s (without its key this node has a different identity)"
+                        .formatted(home.resolve("state"))
+                : "fix that";
         return new Finding(
                 "",
                 List.of(new Problem(
-                        "this node is not on the network" + (why.isEmpty() ? "" : ": " + why),
-                        ("restore the file in %s (without its key this node has a different identity), then run `node"
-                                        + " restart`; see `node log --level ERROR`")
-                                .formatted(home.resolve("state")))));
+                        "this node is not on the network: " + why,
+                        remedy + ", then run `node restart`; see `node log --level ERROR`")));
     }
 
     private static java.util.Optional<Problem> problem(String wanted, List<String> bound) {
@@ -138,7 +149,7 @@ public final class ListenCheck implements HealthCheck {
                 why = found.group(1).strip();
             }
         } catch (NoSuchFileException e) {
-            return "there is no log";
+            return "";
         }
         return why;
     }

@@ -61,7 +61,7 @@ class ListenCheckTest {
 
     @Test
     void a_key_that_cannot_be_read_is_told_with_the_last_reason_of_the_log() throws Exception {
-        assertThat(one(listening(null)).problem()).contains("there is no log");
+        assertThat(one(listening(null)).problem()).contains("still starting");
         Files.createDirectories(home.resolve("log"));
         Files.writeString(home.resolve("log/node.0.log"), """
                 t SEVERE network.mycelium.libp2p.provider.Libp2pNode: this node is not on the network: old
@@ -71,6 +71,10 @@ class ListenCheckTest {
         Problem problem = one(listening(null));
         assertThat(problem.problem()).isEqualTo("this node is not on the network: state/node.key is damaged");
         assertThat(problem.remedy()).contains("restore the file", "node restart");
+        Files.writeString(home.resolve("log/node.0.log"), """
+                t SEVERE network.mycelium.libp2p.provider.Libp2pNode: this node is not on the network: node.key is locked
+                """);
+        assertThat(one(listening(null)).remedy()).doesNotContain("restore");
         Files.writeString(home.resolve("log/node.0.log"), """
                 {"time":"t","level":"error","logger":"network.mycelium.libp2p.provider.Libp2pNode","component":"libp2p",\
                 "thread":"main","message":"this node leaves the network, for the key is gone","exception":null}
@@ -85,7 +89,7 @@ class ListenCheckTest {
         assertThat(access.isNeededBy("network", "nosuch")).isTrue();
         assertThat(access.isNeededBy("component", "load")).isFalse();
         assertThat(access.isReady()).isFalse();
-        assertThat(access.problem()).startsWith("This node is not on the network: there is no log.\nRestore the file");
+        assertThat(access.problem()).contains("still starting").doesNotContainIgnoringCase("restore");
         assertThat(access.isNeededBy("p2p", "peers")).isTrue();
         assertThat(access.isNeededBy("p2p", "nosuch"))
                 .as("there is no such command")

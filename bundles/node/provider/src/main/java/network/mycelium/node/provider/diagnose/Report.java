@@ -30,7 +30,7 @@ final class Report {
     private static final String HIDDEN = "(secret)";
     private static final CommandRunner.Caller CALLER =
             new CommandRunner.Caller("node diagnostics", "", Access.READ_ONLY);
-    private static final CommandRunner.Limits LIMITS = new CommandRunner.Limits(Duration.ofSeconds(5), 1 << 20);
+    private static final CommandRunner.Limits LIMITS = new CommandRunner.Limits(Duration.ofSeconds(10), 1 << 20);
 
     private final ZipOutputStream zip;
     private final List<String> secrets;

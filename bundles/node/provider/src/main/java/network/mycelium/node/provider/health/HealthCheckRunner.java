@@ -13,6 +13,7 @@ import network.mycelium.node.health.HealthCheck.Problem;
 import network.mycelium.node.provider.ask.ServiceFanOut;
 import network.mycelium.node.provider.ask.Texts;
 import network.mycelium.node.provider.settings.Settings;
+import network.mycelium.support.deadline.LoadAdjustedClock;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -70,7 +71,7 @@ public final class HealthCheckRunner {
     private synchronized List<HealthCheck> own() {
         if (own == null) {
             own = List.of(
-                    new BundlesCheck(context, System::nanoTime),
+                    new BundlesCheck(context, new LoadAdjustedClock()),
                     new HeapCheck(),
                     new HomeCheck(Path.of(context.getProperty("mycelium.home"))),
                     new SettingsCheck(settings));
@@ -78,9 +79,17 @@ public final class HealthCheckRunner {
         return own;
     }
 
+    /// Whether the node is still starting its bundles.
+    boolean isStarting() {
+        return BundlesCheck.isBooting(context);
+    }
+
     /// What all checks find now, in the order of their names. One that fails or hangs is a problem, and keeps no other
-    /// up.
+    /// up. While the node starts, only its own checks run: the others would miss what is still to come.
     public List<Result> results() throws InterruptedException {
+        if (isStarting()) {
+            return results(own());
+        }
         return results(Stream.concat(own().stream(), List.copyOf(brought).reversed().stream())
                 .toList());
     }

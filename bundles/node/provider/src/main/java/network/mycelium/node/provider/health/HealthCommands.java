@@ -6,8 +6,10 @@ import java.util.List;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.ServiceMissingException;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.health.HealthCheck;
@@ -31,13 +33,15 @@ public final class HealthCommands implements CommandGroup {
         return CommandList.of(
                 "node",
                 Command.named("health", "Run the health checks, and show each problem with its remedy")
-                        .details("The exit code is 1 if a check finds a problem.")
+                        .details(
+                                "The exit code is 1 if a check finds a problem, and 69 while the node is still starting.")
                         .access(Access.READ_ONLY)
                         .answers("[check, well:flag, problem, do, detail]")
                         .runs(this::health));
     }
 
-    private Object health(Arguments arguments, PrintStream out) throws InterruptedException {
+    private Object health(Arguments arguments, PrintStream out) throws InterruptedException, CommandException {
+        boolean starting = checkup.isStarting();
         List<Result> results = checkup.results();
         Table table = Table.of("check", "well", "problem", "do", "detail");
         List<String> problems = new ArrayList<>();
@@ -55,11 +59,16 @@ public final class HealthCommands implements CommandGroup {
         if (problems.isEmpty()) {
             return arguments.has("--json") ? table : shortened(results);
         }
+        String message = starting ? "The node is still starting." : "The node is unhealthy.";
         if (arguments.has("--json")) {
             out.println(table.json());
-            throw new IllegalStateException("The node is unhealthy.");
+        } else {
+            message += "\n" + String.join("\n", problems);
         }
-        throw new IllegalStateException("The node is unhealthy.\n" + String.join("\n", problems));
+        if (starting) {
+            throw new CommandException(ServiceMissingException.EXIT, message);
+        }
+        throw new IllegalStateException(message);
     }
 
     private static Table shortened(List<Result> results) {

@@ -1,11 +1,9 @@
 package network.mycelium.node.provider.health;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import network.mycelium.files.FileSearch;
 import network.mycelium.node.health.HealthCheck;
 
 /// The node home: whether it can be written, has room, and holds files that were damaged and set aside.
@@ -106,19 +104,10 @@ public final class HomeCheck implements HealthCheck {
     private List<Path> damaged() throws IOException {
         List<Path> found = new ArrayList<>();
         for (String folder : List.of("state", "data")) {
-            if (Files.isDirectory(home.resolve(folder))) {
-                try (Stream<Path> files = Files.find(
-                        home.resolve(folder),
-                        2,
-                        (file, seen) -> file.getFileName().toString().contains(".damaged"))) {
-                    files.sorted().forEach(found::add);
-                } catch (UncheckedIOException e) {
-                    // A file that went meanwhile is none that is damaged.
-                    if (!(e.getCause() instanceof NoSuchFileException)) {
-                        throw e.getCause();
-                    }
-                }
-            }
+            found.addAll(FileSearch.find(
+                    home.resolve(folder),
+                    2,
+                    (file, seen) -> file.getFileName().toString().contains(".damaged")));
         }
         return found;
     }

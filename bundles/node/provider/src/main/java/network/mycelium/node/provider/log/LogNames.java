@@ -62,7 +62,13 @@ record LogNames(BundleContext context, UnaryOperator<String> components) {
         if (wiring == null) {
             return false;
         }
-        Collection<String> classes = wiring.listResources(path, "*.class", LISTRESOURCES_LOCAL | LISTRESOURCES_RECURSE);
-        return (classes != null && !classes.isEmpty()) || bundle.getResource(path + ".class") != null;
+        try {
+            Collection<String> classes =
+                    wiring.listResources(path, "*.class", LISTRESOURCES_LOCAL | LISTRESOURCES_RECURSE);
+            return (classes != null && !classes.isEmpty()) || bundle.getResource(path + ".class") != null;
+        } catch (RuntimeException uninstalled) {
+            // Felix throws various exceptions for the entries of a bundle that is being uninstalled or refreshed.
+            return false;
+        }
     }
 }

@@ -26,7 +26,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// The metrics of all bundles, and those of the process.
 @Component
 public final class MetricBoard implements NodeMetrics {
-    private static final Duration LIMIT = Duration.ofSeconds(1);
+    /// A source may wait for a lock that is held during a slow sync.
+    private static final Duration LIMIT = Duration.ofSeconds(3);
     /// In characters, of one source.
     private static final int MAX_SIZE = 4 << 20;
 

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
@@ -36,7 +36,7 @@ final class Delivery {
         try {
             // It never had any settings, so it is listed nowhere.
             configurations.getConfiguration(next, "?").delete();
-            if (!told.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!ProgressDeadline.loadAdjusted(patience).await(told::await)) {
                 System.getLogger(Delivery.class.getName())
                         .log(Level.WARNING, "settings have changed, and some component is still taking them over");
             }

@@ -23,8 +23,9 @@ final class InstalledSettings {
         for (Bundle bundle : bundles) {
             try {
                 add(bundle, found);
-            } catch (IllegalStateException e) {
-                LOG.log(Level.DEBUG, "{0} was uninstalled meanwhile: {1}", bundle, e.getMessage());
+            } catch (RuntimeException e) {
+                // Felix throws various exceptions for the entries of a bundle that is being uninstalled or refreshed.
+                LOG.log(Level.DEBUG, "{0} changed while its settings were read: {1}", bundle, e);
             }
         }
         return found.byPid();

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileSearch;
 import org.apache.felix.cm.file.ConfigurationHandler;
 import org.osgi.framework.Constants;
 import org.osgi.service.cm.ConfigurationAdmin;
@@ -38,14 +39,11 @@ final class SettingsMigration {
         if (!Files.isDirectory(directory)) {
             return;
         }
-        List<Path> files;
-        try (Stream<Path> all = Files.find(
+        List<Path> files = FileSearch.find(
                 directory,
                 MAX_DEPTH,
-                (file, seen) -> seen.isRegularFile() && file.toString().endsWith(SUFFIX))) {
-            files = all.sorted().limit(SettingsFolder.MAX_FILES).toList();
-        }
-        for (Path file : files) {
+                (file, seen) -> seen.isRegularFile() && file.toString().endsWith(SUFFIX));
+        for (Path file : files.subList(0, Math.min(files.size(), SettingsFolder.MAX_FILES))) {
             String name = directory.relativize(file).toString();
             String pid = name.substring(0, name.length() - SUFFIX.length()).replace('/', '.');
             try {

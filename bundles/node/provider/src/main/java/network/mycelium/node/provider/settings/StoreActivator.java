@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Hashtable;
 import java.util.Map;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.apache.felix.cm.PersistenceManager;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
@@ -35,7 +36,8 @@ public final class StoreActivator implements BundleActivator {
         var admin = new ServiceTracker<>(context, ConfigurationAdmin.class, null);
         admin.open();
         try {
-            if (admin.waitForService(TIMEOUT.toMillis()) == null) {
+            if (!ProgressDeadline.loadAdjusted(TIMEOUT)
+                    .await((step, unit) -> admin.waitForService(Math.max(1, unit.toMillis(step))) != null)) {
                 System.getLogger(StoreActivator.class.getName())
                         .log(Level.ERROR, "Configuration Admin has not started; settings take effect when it does");
             }

@@ -20,7 +20,8 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// Puts together what all bundles tell of themselves.
 @Component
 public final class StatusBoard implements NodeStatus {
-    private static final Duration LIMIT = Duration.ofSeconds(1);
+    /// A line may wait for a lock that is held during a slow sync.
+    private static final Duration LIMIT = Duration.ofSeconds(3);
     private static final Duration FRESH = Duration.ofSeconds(2);
 
     /// What a line said, with its name.

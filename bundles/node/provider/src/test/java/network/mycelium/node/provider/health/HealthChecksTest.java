@@ -70,10 +70,20 @@ class HealthChecksTest {
     }
 
     private static Bundle bundle(int state) {
+        return bundle(state, "reference:core");
+    }
+
+    private static BundleContext framework(int state, Bundle... bundles) {
+        return Fakes.of(BundleContext.class, Map.of("getBundles", a -> bundles, "getBundle", a -> bundle(state)));
+    }
+
+    private static Bundle bundle(int state, String location) {
         return Fakes.of(
                 Bundle.class,
                 Map.of(
                         "getState", a -> state,
+                        "getBundleId", a -> 7L,
+                        "getLocation", a -> location,
                         "getHeaders", a -> new Hashtable<>(),
                         "getSymbolicName", a -> "test.bundle",
                         "getVersion", a -> Version.parseVersion("1.2.3")));
@@ -82,7 +92,7 @@ class HealthChecksTest {
     @Test
     void a_bundle_that_does_not_run_is_a_problem() {
         Bundle[] bundles = {bundle(Bundle.ACTIVE), bundle(Bundle.STARTING)};
-        var context = Fakes.of(BundleContext.class, Map.of("getBundles", a -> bundles));
+        var context = framework(Bundle.ACTIVE, bundles);
         var nanos = new AtomicLong();
         var check = new BundlesCheck(context, nanos::get);
         well(check.look());
@@ -91,6 +101,15 @@ class HealthChecksTest {
         bundles[1] = bundle(Bundle.ACTIVE);
         bundles[0] = bundle(Bundle.RESOLVED);
         assertThat(one(check.look()).problem()).isEqualTo("the bundle test.bundle 1.2.3 does not run");
+    }
+
+    @Test
+    void bundles_whose_turn_has_not_come_are_not_reported_as_broken() {
+        var booting = framework(Bundle.STARTING, bundle(Bundle.ACTIVE), bundle(Bundle.INSTALLED));
+        assertThat(one(new BundlesCheck(booting, () -> 0).look()))
+                .isEqualTo(new Problem(
+                        "the node is still starting: 1 of 2 bundles run", "wait, then run `node health` again"));
+        well(new BundlesCheck(framework(Bundle.ACTIVE, bundle(Bundle.INSTALLED, "mycelium:digest")), () -> 0).look());
     }
 
     @Test

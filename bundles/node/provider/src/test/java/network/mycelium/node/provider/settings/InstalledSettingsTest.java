@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.osgi.framework.Bundle;
 
 class InstalledSettingsTest {
@@ -14,14 +16,17 @@ class InstalledSettingsTest {
                 .containsOnlyKeys("test.known");
     }
 
-    @Test
-    void a_bundle_that_is_uninstalled_meanwhile_is_left_out() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_bundle_that_is_uninstalled_meanwhile_is_left_out(boolean contentIsClosed) {
         var gone = (Bundle) Proxy.newProxyInstance(
                 Bundle.class.getClassLoader(), new Class<?>[] {Bundle.class}, (bundle, method, arguments) -> {
                     if (method.getName().equals("toString")) {
                         return "gone";
                     }
-                    throw new IllegalStateException("The bundle is uninstalled.");
+                    throw contentIsClosed
+                            ? new NullPointerException("content")
+                            : new IllegalStateException("uninstalled");
                 });
         assertThat(InstalledSettings.of(gone)).isEmpty();
     }

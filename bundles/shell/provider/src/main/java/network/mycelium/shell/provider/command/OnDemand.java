@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.shell.Shell.User;
 import network.mycelium.shell.provider.command.Commands.Called;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// Commands whose component is not loaded. Nothing is loaded unless its user says so: with `--yes`, or when a
 /// terminal asks after [#NOT_LOADED].
@@ -25,16 +26,17 @@ public final class OnDemand {
 
     /// Waits for a command whose component is just being loaded, with a bound, and says so.
     public void await(List<String> words, PrintStream told) throws InterruptedException {
-        Duration patience = commands.patience(words);
-        if (patience.isZero()) {
+        Duration timeout = commands.patience(words);
+        if (timeout.isZero()) {
             return;
         }
         told.printf(
-                "The component of %s is still being loaded. Waiting for it, %d seconds at most.%n",
-                String.join(":", Commands.name(words)), patience.toSeconds());
-        long end = System.nanoTime() + patience.toNanos();
-        while (commands.find(words).isEmpty() && !commands.patience(words).isZero() && System.nanoTime() - end < 0) {
-            Thread.sleep(LOOK);
+                "The component of %s is still being loaded. Waiting for it.%n", String.join(":", Commands.name(words)));
+        var deadline = ProgressDeadline.loadAdjusted(timeout);
+        while (commands.find(words).isEmpty() && !commands.patience(words).isZero()) {
+            if (!deadline.sleep(LOOK)) {
+                return;
+            }
         }
     }
 
