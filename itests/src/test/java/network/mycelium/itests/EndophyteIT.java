@@ -176,9 +176,11 @@ class EndophyteIT {
     @Test
     @Tag("smoke")
     void a_connection_goes_on_at_the_standby_when_the_node_of_its_machine_is_killed() throws Exception {
-        Place place = awaitPlace();
-        try (Client client = clientAt(place.other())) {
+        Place place;
+        try (Client client = clientAt(awaitPlace().other())) {
             client.count(ROW);
+            // On a busy host the VM may have lost its standby meanwhile, and has to get a new one first.
+            place = awaitPlace();
             network.nodes.get(place.holder()).kill();
             client.countAfter("its node was killed");
         }
