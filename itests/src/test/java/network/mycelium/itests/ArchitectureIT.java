@@ -153,6 +153,7 @@ class ArchitectureIT {
                                         || to.equals("network.mycelium.node.health")
                                         || to.equals("network.mycelium.node.login")
                                         || to.equals("network.mycelium.node.text")
+                                        || to.equals("network.mycelium.support.deadline")
                                 ? null
                                 : "the shell knows what bundles bring, and no bundle"))
                 .isEmpty();
