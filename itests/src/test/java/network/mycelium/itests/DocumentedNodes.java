@@ -64,6 +64,12 @@ final class DocumentedNodes implements AutoCloseable {
         return new DocumentedNodes(scratch, installed.directory(), installed.environment());
     }
 
+    /// For nodes that run under a condition.
+    DocumentedNodes slowly() {
+        reader.slowly();
+        return this;
+    }
+
     /// Runs all blocks of the pages, in order and on the same nodes, and then stops the nodes.
     ///
     /// @return the differences from the output that the pages show

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.testkit.TestNetwork;
 
 /// Somebody who gives the commands of pages as they stand there, and looks whether they print what is shown. In
 /// capitals stands what an earlier command printed: `TICKET`, `ADDRESS`, `PEER`, `PUBLISHER`, `NUMBER`, `SERVICE`,
@@ -43,6 +44,14 @@ final class PageReader {
     }
 
     private final Map<String, String> printed = new LinkedHashMap<>();
+    private Duration timeout = SOON;
+    private Duration interval = LOOK;
+
+    /// Waits as for nodes under a condition.
+    void slowly() {
+        timeout = TestNetwork.SLOWLY;
+        interval = Duration.ofSeconds(5);
+    }
 
     /// Gives the commands of a block.
     ///
@@ -60,7 +69,7 @@ final class PageReader {
 
     private String follow(ConsoleBlock.Step step, int exit, Shell shell) throws Exception {
         String command = filledIn(step.command());
-        long until = System.nanoTime() + SOON.toNanos();
+        long until = System.nanoTime() + timeout.toNanos();
         while (true) {
             var output = new ArrayList<String>();
             int ended = shell.run(command, output);
@@ -72,7 +81,7 @@ final class PageReader {
                 return "exit %d, expected%n  %s%nand printed%n  %s"
                         .formatted(ended, String.join("\n  ", step.output()), String.join("\n  ", output));
             }
-            LockSupport.parkNanos(LOOK.toNanos());
+            LockSupport.parkNanos(interval.toNanos());
         }
     }
 

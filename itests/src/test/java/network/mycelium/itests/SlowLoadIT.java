@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A node with a tenth of a CPU and the shipped defaults.
 @Timeout(value = 3600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("bundles")
+@Tag("conditions")
 class SlowLoadIT {
     /// Components listen on their default ports and look for routers and peers, so the node gets only a loopback.
     private static final List<String> OWN_LOOPBACK =

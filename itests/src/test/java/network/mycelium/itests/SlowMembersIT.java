@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Membership, directives and orders on nodes with a tenth of a CPU behind thin uplinks, with the shipped defaults.
-@Tag("network")
+@Tag("conditions")
 @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SlowMembersIT {
     @TempDir

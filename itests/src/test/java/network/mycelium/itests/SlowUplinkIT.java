@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A file leaves a home over a slow uplink. The other home is reached only through the founder's relay.
 @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("ipfs")
+@Tag("conditions")
 class SlowUplinkIT {
     private static final int SIZE = 12_000_000;
     private static final String TERM = "mycelium_spores_term";

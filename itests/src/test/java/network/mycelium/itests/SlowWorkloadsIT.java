@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Workloads on small nodes with slow disks and uplinks, with the shipped timeouts. Each command runs once.
 @Timeout(value = 1, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("conditions")
 class SlowWorkloadsIT {
     private static final int NODES = 3;
     private static final int SYNCS = 100;
@@ -46,7 +47,6 @@ class SlowWorkloadsIT {
     }
 
     @Test
-    @Tag("containers")
     void a_service_on_a_replicated_volume_loses_no_copy_and_no_request() throws Exception {
         assumeTrue(
                 Files.exists(Path.of("/usr/bin/qemu-storage-daemon")),
@@ -101,7 +101,6 @@ class SlowWorkloadsIT {
     }
 
     @Test
-    @Tag("jobs")
     void a_job_runs_on_another_member_at_the_first_try() throws Exception {
         try (var network = slowNetwork()) {
             List<NodeProcess> all = network.nodes("founder", "oak");

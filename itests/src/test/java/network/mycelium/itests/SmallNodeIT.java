@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A node with a tenth of a CPU, as on a busy Raspberry Pi.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-@Tag("edge")
+@Tag("conditions")
 @Tag("smoke")
 @Tag("small")
 class SmallNodeIT {

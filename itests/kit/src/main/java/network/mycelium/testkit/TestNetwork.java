@@ -103,15 +103,13 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     @Override
-    public void close() throws Exception {
+    public synchronized void close() throws Exception {
         for (NodeProcess node : nodes) {
             node.close();
         }
-        synchronized (this) {
-            if (homes != null) {
-                homes.close();
-                homes = null;
-            }
+        if (homes != null) {
+            homes.close();
+            homes = null;
         }
     }
 
