@@ -64,9 +64,12 @@ public final class SteadyBench {
                 .ok();
         var stateless = new Service("stateless", IDLE);
         var singleton = new Service("singleton", IDLE, "--singleton");
-        var volume = new Service("volume", WRITE, "--volume", "data:/data:replicated,size=64M");
+        var volume = new Service("volume", WRITE, "--volume", "data:/data:replicated,size=1G");
         founder.await("the copies")
-                .until(() -> rows(founder, "volume", "list", "volume").stream().filter(row -> List.of("current", "in-sync").contains(row.getString("copy"))).count() == NODES);
+                .until(() -> rows(founder, "volume", "list", "volume").stream()
+                                .filter(row -> List.of("current", "in-sync").contains(row.getString("copy")))
+                                .count()
+                        == NODES);
         progress(begin, "the deployments serve");
         double firstTerm = term();
         int firstWrites = Integer.parseInt(volume.get("/writes"));
