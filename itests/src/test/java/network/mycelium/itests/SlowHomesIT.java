@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -31,10 +32,13 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs docs/real-application.md on three small nodes of an installed distribution behind home uplinks, two of them
 /// behind routers, while a large file is replicated. No setting is changed.
 @Tag("conditions")
-@Timeout(value = 60, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 75, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SlowHomesIT {
     private static final String PAGE = "docs/real-application.md";
     private static final int FILE_BYTES = 100_000_000;
+    /// The two copies are made in turn, and TCP carries about 1 Mbit/s over two lines with loss.
+    private static final Duration COPY_TIMEOUT = Duration.ofMinutes(45);
+
     private static final int ORDER_SECONDS = 2;
 
     @TempDir
@@ -72,15 +76,21 @@ class SlowHomesIT {
                 follow("Roll out a broken version");
                 nodes.getFirst().send("network", "rollback", "orders").ok();
                 for (NodeProcess node : nodes) {
-                    node.await("the rollback and all replicas").untilAsserted(() -> {
+                    node.await("the rollback").untilAsserted(() -> {
                         assertThat(rows(node, "network", "status"))
                                 .filteredOn(row -> row.getString("component").equals("orders"))
                                 .hasSize(nodes.size())
                                 .allMatch(row -> row.getString("wanted").equals("1.1.0"))
                                 .allMatch(row -> row.getString("runs").equals("1.1.0"));
-                        assertThat(rows(node, "ipfs", "replicas")).allMatch(row -> row.getInt("kept") == nodes.size());
                     });
                 }
+                nodes.getFirst()
+                        .await("all replicas")
+                        .atMost(COPY_TIMEOUT)
+                        .pollInterval(Duration.ofSeconds(5))
+                        .untilAsserted(() -> assertThat(rows(nodes.getFirst(), "ipfs", "replicas"))
+                                .extracting(row -> row.getInt("kept"))
+                                .containsExactly(nodes.size()));
                 assertUpdated(nodes);
                 assertThat(orders.failures).isEmpty();
             }
