@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.Authenticator;
 import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -71,6 +72,9 @@ final class HttpPost {
             connection.setRequestProperty("User-Agent", "Mycelium");
             // An idle connection would keep a thread of the JDK alive.
             connection.setRequestProperty("Connection", "close");
+            // The JDK pools a connection unless the receiver confirms the close, and the next request would race with
+            // that close. It shares none between two authenticators.
+            connection.setAuthenticator(new Authenticator() {});
             if (receiver.secret().isPresent()) {
                 connection.setRequestProperty("Authorization", authorization(receiver));
             }

@@ -1,12 +1,15 @@
 package network.mycelium.telemetry.provider.notify;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -49,6 +52,38 @@ class DispatcherTest {
 
     private static String error(CompletableFuture<Void> future) {
         return future.exceptionNow().getMessage();
+    }
+
+    @Test
+    void a_connection_that_the_receiver_has_not_closed_yet_is_not_used_again() throws Exception {
+        try (var server = new ServerSocket(0, 2, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(60_000);
+            node.ok("channel lazy --webhook http://127.0.0.1:" + server.getLocalPort());
+            CompletableFuture<Void> first = node.send("lazy", "disk", "elm");
+            node.dispatcher.pass();
+            try (Socket _ = confirm(server.accept())) {
+                node.settle();
+                CompletableFuture<Void> second = node.send("lazy", "load", "elm");
+                node.dispatcher.pass();
+                try (Socket _ = confirm(server.accept())) {
+                    node.settle();
+                }
+                assertThat(first).isCompleted();
+                assertThat(second).isCompleted();
+            }
+        }
+    }
+
+    /// Reads a request, and responds without closing the connection.
+    private static Socket confirm(Socket client) throws IOException {
+        var request = new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1));
+        long length = 0;
+        for (String line = request.readLine(); !line.isEmpty(); line = request.readLine()) {
+            length = line.startsWith("Content-Length: ") ? Long.parseLong(line.replaceAll("\\D", "")) : length;
+        }
+        assertThat(request.skip(length)).isEqualTo(length);
+        client.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(ISO_8859_1));
+        return client;
     }
 
     @Test
