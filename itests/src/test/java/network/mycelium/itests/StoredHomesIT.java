@@ -29,13 +29,21 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Opens homes and backups that a release of format 2 wrote ten years ago; `itests/fixtures/record` says what is in
+/// Opens homes and backups that earlier releases wrote ten years ago; `itests/fixtures/record` says what is in
 /// them. They remember each other's addresses, so they run on hosts of their own.
 @Tag("recovery")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@ParameterizedClass
+@ValueSource(ints = {2, 3})
 class StoredHomesIT {
     private static final List<String> NAMES = List.of("founder", "member");
+
+    @Parameter
+    int format;
 
     @TempDir
     Path temp;
@@ -48,8 +56,8 @@ class StoredHomesIT {
     void unpack() throws Exception {
         Optional<String> missing = ContainerNetwork.missing();
         assumeTrue(missing.isEmpty(), () -> missing.orElse(""));
-        CleanRoot.run("tar", "-C", temp, "-xzf", ForeignPeers.checkout().resolve("itests/fixtures/format-2.tar.gz"))
-                .ok();
+        Path archive = ForeignPeers.checkout().resolve("itests/fixtures/format-%d.tar.gz".formatted(format));
+        CleanRoot.run("tar", "-C", temp, "-xzf", archive).ok();
         try (Reader in = Files.newBufferedReader(temp.resolve("expected.properties"))) {
             expected.load(in);
         }
@@ -118,14 +126,14 @@ class StoredHomesIT {
                 .isEqualTo("Grüße");
         assertThat(rows(member, "spore", "get", "deleted", "--prefix")).isEmpty();
 
-        UpgradedWorkloads.assertKept(founder, List.of("written by format 2"), expected.getProperty("stamp"));
+        UpgradedWorkloads.assertKept(founder, List.of("written by format " + format), expected.getProperty("stamp"));
     }
 
     @Test
     void backups_are_restored_also_with_a_passphrase_that_was_misread() throws Exception {
         for (String name : NAMES) {
             Path home = temp.resolve(name + ".restored");
-            Path passphrase = temp.resolve(name.equals("founder") ? "passphrase" : "passphrase-1251");
+            Path passphrase = temp.resolve(name.equals("founder") || format > 2 ? "passphrase" : "passphrase-1251");
             InstalledDistribution.execute(
                             Map.of("JAVA_HOME", System.getProperty("java.home")),
                             Core.dist().resolve("mycelium"),
