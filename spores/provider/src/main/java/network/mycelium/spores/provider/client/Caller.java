@@ -293,9 +293,8 @@ final class Caller {
                 default -> {
                     if (needsLeader(request)) {
                         leader = Optional.of(server);
-                        if (message.length <= CommitBatcher.MAX_BYTES) {
-                            delays.responded(Duration.ofNanos(System.nanoTime() - sent));
-                        }
+                        // Large requests count too, because a renewal may have to wait behind one.
+                        delays.responded(Duration.ofNanos(System.nanoTime() - sent));
                     }
                     yield Optional.of(answer);
                 }

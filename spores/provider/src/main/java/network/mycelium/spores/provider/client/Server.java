@@ -84,6 +84,7 @@ final class Server implements ProtocolHandler, MetricSource {
     private final Function<PeerId, Access> access;
     private final Predicate<PeerId> cloned;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
+    private final LargeEntries large = new LargeEntries(TIMEOUT);
     private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
                     PROTOCOL,
                     STREAM_TIMEOUT,
@@ -156,6 +157,8 @@ final class Server implements ProtocolHandler, MetricSource {
             return request instanceof Submit(Commit commit)
                     ? commit(admission, List.of(commit), group.get()).getFirst()
                     : checked(admission, request, group.get());
+        } catch (LargeEntries.BusyException e) {
+            return elsewhere(group.get(), e.getMessage(), request instanceof Submit);
         } catch (UnavailableException e) {
             return elsewhere(group.get(), e.getMessage(), !writes);
         } catch (TimeoutException e) {
@@ -250,7 +253,8 @@ final class Server implements ProtocolHandler, MetricSource {
     /// Checks and proposes transactions in one turn of the group. One that does not pass is looked at again by itself.
     private List<Answer> commit(Admission admission, List<Commit> commits, Group group)
             throws InterruptedException, TimeoutException {
-        List<Optional<Result>> results = result(group.submitAll(commits, admission::admits));
+        List<Optional<Result>> results =
+                result(large.admit(commits, () -> group.submitAll(commits, admission::admits)));
         List<Answer> answers = new ArrayList<>();
         for (int i = 0; i < commits.size(); i++) {
             Optional<Result> result = results.get(i);
@@ -281,7 +285,7 @@ final class Server implements ProtocolHandler, MetricSource {
 
     /// Only who opened a session uses it. A leader that was just chosen may not have applied its opening yet, so
     /// it reads again, when it has.
-    private static Answer submit(String caller, long session, Command command, Group group)
+    private Answer submit(String caller, long session, Command command, Group group)
             throws InterruptedException, TimeoutException {
         Optional<String> owner = result(group.readLocal(store -> store.owner(session)));
         if (owner.isEmpty()) {
@@ -291,7 +295,7 @@ final class Server implements ProtocolHandler, MetricSource {
             return new Changed(new Result.Refused(
                     Result.Reason.SESSION_ENDED, "the session " + session + " has ended, or is another node's"));
         }
-        return new Changed(result(group.submit(command)));
+        return new Changed(result(large.admit(List.of(command), () -> group.submit(command))));
     }
 
     private Answer transfer(String to, Group group) throws InterruptedException, TimeoutException {
