@@ -33,7 +33,8 @@ public final class OnDemand {
         told.printf(
                 "The component of %s is still being loaded. Waiting for it.%n", String.join(":", Commands.name(words)));
         var deadline = ProgressDeadline.loadAdjusted(timeout);
-        while (commands.find(words).isEmpty() && !commands.patience(words).isZero()) {
+        // The command comes before the services that it calls.
+        while (!commands.patience(words).isZero()) {
             if (!deadline.sleep(LOOK)) {
                 return;
             }

@@ -92,9 +92,12 @@ class OnDemandTest {
         assertThat(loaded).containsExactly("weather");
     }
 
-    /// Until the shell has looked a few times.
     private static LoadableCommands loading(Duration patience, Runnable comes) {
-        var looks = new AtomicInteger();
+        return loading(patience, comes, new AtomicInteger());
+    }
+
+    /// The command comes at the shell's third look, and its component is ready at the sixth.
+    private static LoadableCommands loading(Duration patience, Runnable comes, AtomicInteger looks) {
         return new LoadableCommands() {
             @Override
             public List<Loadable> find(String scope, String name) {
@@ -106,7 +109,7 @@ class OnDemandTest {
                 if (looks.incrementAndGet() == 3) {
                     comes.run();
                 }
-                return scope.equals("weather") && name.equals("today") ? patience : Duration.ZERO;
+                return looks.get() < 6 && scope.equals("weather") && name.equals("today") ? patience : Duration.ZERO;
             }
         };
     }
@@ -121,6 +124,14 @@ class OnDemandTest {
         assertThat(answer.exit()).as(answer.err()).isZero();
         assertThat(answer.out()).isEqualTo("today in [Oslo]\n");
         assertThat(answer.err()).contains("The component of weather:today is still being loaded");
+    }
+
+    @Test
+    void a_command_that_comes_before_its_component_is_ready_waits_for_that() {
+        var looks = new AtomicInteger();
+        shell.loadable = loading(Duration.ofHours(1), () -> weather.register(shell), looks);
+        assertThat(shell.run(OPERATOR, "weather", "today", "Oslo").out()).isEqualTo("today in [Oslo]\n");
+        assertThat(looks).hasValue(6);
     }
 
     @Test
