@@ -359,6 +359,10 @@ public final class Group implements Raft.Output, AutoCloseable {
             requests.fail(
                     new UnavailableException("this node lost the leadership; the outcome of the request is unknown"));
         }
+        if (status != null && !now.leader().equals(status.leader())) {
+            String leader = now.leader().isEmpty() ? "unknown" : Peers.node(now.leader());
+            LOG.log(Level.INFO, "the Raft leader is %s in term %d".formatted(leader, now.term()));
+        }
         status = now;
         if (!now.leader().isEmpty()) {
             leaderless = 0;
