@@ -62,6 +62,12 @@ class Ipv6IT {
             assertThat(node.send("node", "config", PID, BOTH + "," + absent).out())
                     .contains("problem: " + PID + "/listen: " + failure);
             assertThat(health(node)).contains(failure);
+            String later = "/ip6/fd00::8/tcp/4002";
+            assertThat(node.send("node", "config", PID, "listen=" + later).out())
+                    .contains(later + " cannot be listened on");
+            dual.run("ip", "addr", "add", "fd00::8/64", "dev", "eth0", "nodad");
+            node.await("the listener that is tried again")
+                    .until(() -> node.send("p2p", "addresses").ok().out().contains(later));
             assertThat(node.send("node", "config", PID, "listen=").ok().out()).doesNotContain("problem");
 
             Host without = laboratory.host(1);

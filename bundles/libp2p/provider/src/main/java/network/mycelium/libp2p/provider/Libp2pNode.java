@@ -201,6 +201,9 @@ public final class Libp2pNode {
             registrations.forEach(ServiceRegistration::unregister);
             registrations.clear();
         }
+        if (listening != null) {
+            listening.close();
+        }
         separateHosts.close();
         gossip.close();
         swarm.close();
