@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.deploy;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -32,11 +33,14 @@ public record RolloutWait(
     private static final long TELL = TimeUnit.SECONDS.toNanos(2);
     /// By then reports are about the new directive, and a missing node is no passing state.
     private static final long SETTLED = TimeUnit.SECONDS.toNanos(10);
+    /// An unreachable member may only be slow, and then has room or data for the replicas that have no node.
+    private static final long UNREACHABLE = TimeUnit.SECONDS.toNanos(60);
 
     /// @throws IllegalStateException if it does not in time, with what each node says
     public void until(Deployment deployment, Directive directive, int seconds) throws InterruptedException {
         long begun = nanos.getAsLong();
         long placed = begun;
+        long settling = SETTLED;
         String said = "";
         var polling = new Polling(FIRST_POLL, LAST_POLL);
         while (true) {
@@ -54,7 +58,11 @@ public record RolloutWait(
             if (now - begun > SETTLED && wanted > 0 && serving + completed(directive) >= wanted) {
                 return;
             }
-            String problems = String.join("; ", ReportedProblems.of(director, directive, director.nodes()));
+            List<Director.NodeReport> nodes = director.nodes();
+            if (!nodes.stream().allMatch(Director.NodeReport::alive)) {
+                settling = UNREACHABLE;
+            }
+            String problems = String.join("; ", ReportedProblems.of(director, directive, nodes));
             if (now - begun > SETTLED
                     // The nodes roll back a failed update, except that of stateful replicas.
                     && (directive.rollout().isEmpty()
@@ -66,7 +74,7 @@ public record RolloutWait(
             }
             if (director.shortfall(directive).isEmpty() || serving < Math.min(wanted, placed(directive))) {
                 placed = now;
-            } else if (now - placed > SETTLED) {
+            } else if (now - placed > settling) {
                 throw new IllegalStateException(
                         "%d of %d replicas are ready. %s%nThe others start when a node can run them."
                                 .formatted(serving, wanted, problems));

@@ -36,6 +36,7 @@ class RolloutWaitTest {
     private final List<Running> running = new ArrayList<>();
     private final List<String> shortfall = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
+    private boolean alive = true;
     private final Director director = Fakes.of(
             Director.class,
             Map.of(
@@ -47,7 +48,7 @@ class RolloutWaitTest {
                     given -> List.of(),
                     "nodes",
                     given -> List.of(new NodeReport(
-                            "A", "oak", true, Optional.empty(), Set.of(), Map.of(), List.copyOf(running), 0))));
+                            "A", "oak", alive, Optional.empty(), Set.of(), Map.of(), List.copyOf(running), 0))));
     private final DeploymentDirectives directing =
             new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
     private final Document document =
@@ -94,6 +95,15 @@ class RolloutWaitTest {
         assertThatThrownBy(() -> until(directing.directive(document), 300))
                 .hasMessageStartingWith(
                         "1 of 2 replicas are ready. 1 of 2 replicas have no node: each node runs at most one");
+    }
+
+    @Test
+    void an_unreachable_member_gets_a_minute_to_return() {
+        alive = false;
+        shortfall.add("waits for oak, which has its data and is unreachable");
+        assertThatThrownBy(() -> until(directing.directive(document), 50)).hasMessageStartingWith("Timed out after 50");
+        assertThatThrownBy(() -> until(directing.directive(document), 70))
+                .hasMessageEndingWith("The others start when a node can run them.");
     }
 
     @Test
