@@ -53,6 +53,8 @@ final class ElectionTimeout {
             delayed(Math.max(0, now - last.time() - heartbeat), now);
         }
         lastBeats.values().removeIf(beat -> now - beat.time() > LONGEST + heartbeat);
+        // A leader that handed over was never suspected, and as a follower it sends nothing to this node.
+        lastBeats.values().removeIf(beat -> beat.term() < term && now - beat.time() < configured);
     }
 
     /// Another message arrived. If it is a former leader's first one in a later term, that leader was only slow.
