@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 /// Who deploys something hears how that ends.
 @Timeout(300)
 class RolloutWaitTest {
-    /// Goes on by half a second each time that somebody looks, however slow the machine is.
+    /// Goes on by a step each time that somebody looks, however slow the machine is.
     private final AtomicLong looks = new AtomicLong();
 
     private final List<Replica> replicas = new ArrayList<>();
@@ -37,6 +37,7 @@ class RolloutWaitTest {
     private final List<String> shortfall = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
     private boolean alive = true;
+    private long step = 500_000_000;
     private final Director director = Fakes.of(
             Director.class,
             Map.of(
@@ -65,7 +66,7 @@ class RolloutWaitTest {
                 Access.ALL,
                 2,
                 replicas);
-        new RolloutWait(director, any -> Optional.of(view), told::add, () -> looks.incrementAndGet() * 500_000_000)
+        new RolloutWait(director, any -> Optional.of(view), told::add, () -> looks.incrementAndGet() * step)
                 .until(web, directive, seconds);
     }
 
@@ -100,6 +101,8 @@ class RolloutWaitTest {
     @Test
     void an_unreachable_member_gets_a_minute_to_return() {
         alive = false;
+        step = 5_000_000_000L;
+        replicas.add(Replica.elsewhere("web-1", "B", 1));
         shortfall.add("waits for oak, which has its data and is unreachable");
         assertThatThrownBy(() -> until(directing.directive(document), 50)).hasMessageStartingWith("Timed out after 50");
         assertThatThrownBy(() -> until(directing.directive(document), 70))
