@@ -13,6 +13,7 @@ import network.mycelium.launcher.home.HomeReset;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.home.RestoreCommand;
 import network.mycelium.launcher.log.NodeLog;
+import network.mycelium.launcher.log.NodeLogManager;
 import network.mycelium.launcher.update.ProcessRestart;
 import network.mycelium.launcher.verify.CoreChoice;
 import network.mycelium.launcher.verify.CoreManifest;
@@ -55,6 +56,7 @@ public final class NodeLauncher {
         // Virtual threads are not preempted. With one carrier for each CPU, heartbeats would wait for a component load.
         int carriers = Math.max(MIN_CARRIERS, Runtime.getRuntime().availableProcessors());
         System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", Integer.toString(carriers));
+        System.getProperties().putIfAbsent("java.util.logging.manager", NodeLogManager.class.getName());
         while (true) {
             try {
                 int exit = runInHome(options);

@@ -19,6 +19,7 @@ import network.mycelium.launcher.cli.LaunchException;
 import network.mycelium.launcher.cli.Options;
 import network.mycelium.launcher.home.HomeFormat;
 import network.mycelium.launcher.home.NodeHome;
+import network.mycelium.launcher.isolation.Isolation;
 import network.mycelium.launcher.log.LogComponents;
 import network.mycelium.launcher.log.NodeLog;
 import network.mycelium.launcher.update.ProcessRestart;
@@ -118,6 +119,8 @@ public final class CoreFramework {
             framework.init();
             LogComponents.offer(framework);
             core.install(framework.getBundleContext());
+            Isolation.protect(framework);
+            framework.getBundleContext().addBundleListener(new KarafLayout(home.dir()));
             storage.keepReserve();
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(

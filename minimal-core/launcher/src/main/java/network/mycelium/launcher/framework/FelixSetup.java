@@ -28,6 +28,7 @@ final class FelixSetup {
                         "No OSGi framework in " + options.dist().resolve("lib") + "."));
         Map<String, String> properties = properties(options, home, storage, startLevel);
         properties.putAll(more);
+        new KarafLayout(home.dir()).properties().forEach(System.getProperties()::putIfAbsent);
         Map<String, Object> all = new HashMap<>(properties);
         try {
             all.put(DataAreaCache.PROPERTY, new DataAreaCache(properties, home.path("data/bundles")));

@@ -51,13 +51,16 @@ public final class NodeLog {
         }
         settings = wanted;
         for (Handler handler : ROOT.getHandlers()) {
-            ROOT.removeHandler(handler);
-            handler.close();
+            if (!(handler instanceof NodeLogManager.Forwarder)) {
+                ROOT.removeHandler(handler);
+                handler.close();
+            }
         }
         ROOT.setLevel(java.util.logging.Level.parse(System.getProperty("mycelium.log.level", "INFO")));
         Handler terminal = wanted.isWholeOutput() ? new Output() : new ConsoleHandler();
         terminal.setFormatter(format(wanted.isJsonOutput()));
         terminal.setLevel(wanted.isWholeOutput() ? java.util.logging.Level.ALL : java.util.logging.Level.SEVERE);
+        terminal.setFilter(_ -> !NodeLogManager.isEcho());
         ROOT.addHandler(terminal);
         try {
             ROOT.addHandler(file(home, wanted.isJsonFile()));
@@ -98,6 +101,7 @@ public final class NodeLog {
                 home.path("log").toString().replace("%", "%%") + "/node.%g.log", FILE_BYTES, FILES, goesOn);
         file.setFormatter(format(json));
         file.setLevel(java.util.logging.Level.ALL);
+        file.setFilter(_ -> !NodeLogManager.isEcho());
         file.setEncoding("UTF-8");
         return file;
     }
