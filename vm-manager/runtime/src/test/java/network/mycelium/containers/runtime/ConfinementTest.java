@@ -135,10 +135,11 @@ class ConfinementTest {
     void processes_are_counted() throws Exception {
         var lab = new Lab(folder);
         try (var runtime = lab.runtime()) {
+            // The threads of runc's init process count too, and a busy host needs more of them.
             String said = Lab.said(
                     runtime,
-                    lab.spec("many", "for i in 1 2 3 4 5 6 7 8 9; do sleep 1 & done; wait")
-                            .limits(new Limits(0, 0, 5, List.of()))
+                    lab.spec("many", "i=0; while [ $i -lt 40 ]; do sleep 60 & i=$((i+1)); done")
+                            .limits(new Limits(0, 0, 32, List.of()))
                             .build());
             assertTrue(said.contains("can't fork"), said);
         }
