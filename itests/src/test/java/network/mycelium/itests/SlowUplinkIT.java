@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A file leaves a home over a slow uplink. The other home is reached only through the founder's relay.
+/// Much data leaves a home over a slow uplink.
 @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("conditions")
 class SlowUplinkIT {
@@ -35,6 +35,7 @@ class SlowUplinkIT {
     @TempDir
     Path temp;
 
+    /// The other home is reached only through the founder's relay.
     @Test
     void a_file_crosses_the_uplink_once_and_raft_keeps_its_leader_meanwhile() throws Exception {
         assumeTrue(RouterLab.missing().isEmpty(), () -> RouterLab.missing().orElse(""));
@@ -66,6 +67,37 @@ class SlowUplinkIT {
             assertThat(writes).allSatisfy(NodeProcess.Answer::ok);
             assertThat(home.metric(TERM)).isEqualTo(term);
             assertThat(slow.uploaded() - before).isBetween((long) SIZE, SIZE * 13L / 10);
+        }
+    }
+
+    /// The log commits nothing for half a minute, which is longer than the longest lease holds.
+    @Test
+    void a_large_write_does_not_cost_a_singleton_its_lease() throws Exception {
+        assumeTrue(RouterLab.missing().isEmpty(), () -> RouterLab.missing().orElse(""));
+        Path starts = temp.resolve("starts");
+        TestBundle single =
+                TestBundle.named("test.single", "1.0.0").component("single").activator("""
+                        java.nio.file.Files.writeString(java.nio.file.Path.of("%s"), "started\\n",
+                                java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND);
+                        """.formatted(starts), "");
+        Path large = Files.writeString(temp.resolve("large.json"), """
+                {"then": [{"put": "a", "value": "%1$s"}, {"put": "b", "value": "%1$s"}]}
+                """.formatted("x".repeat(900_000)));
+        try (var network = new TestNetwork(temp).under(Condition.THIN)) {
+            List<NodeProcess> all = network.network(3);
+            direct(all.getFirst(), "spores");
+            all.forEach(node -> awaitVoters(node, 3));
+            network.publish(all.getFirst(), single);
+            direct(all.getFirst(), "single", "--once");
+            all.getFirst().await("the singleton").until(() -> Files.exists(starts));
+
+            all.getFirst().send("spore", "txn", "--file", large.toString()).ok();
+
+            assertThat(all)
+                    .allSatisfy(node -> assertThat(node.home.resolve("log/node.0.log"))
+                            .content()
+                            .doesNotContain("is lost"));
+            assertThat(Files.readAllLines(starts)).hasSize(1);
         }
     }
 }

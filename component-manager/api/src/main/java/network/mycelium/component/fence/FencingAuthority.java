@@ -39,8 +39,8 @@ public interface FencingAuthority {
 
     /// As [#renew], for a holder that accepts another term, up to [FenceTerm#longest].
     ///
-    /// The authority keeps its promise for the term of the given grant as well. So a holder passes a grant with a
-    /// shorter term only when it no longer relies on a longer one.
+    /// A shorter term does not revoke the rest of the given grant's. So a holder passes a grant with a shorter term
+    /// only when it no longer relies on a longer one.
     ///
     /// @return the grant with the term that holds from now; empty for one that ended or was taken back
     /// @since 1.4

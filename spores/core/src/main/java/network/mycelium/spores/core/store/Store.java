@@ -97,6 +97,12 @@ public final class Store {
         return Optional.ofNullable(sessions.get(session)).map(found -> found.owner);
     }
 
+    /// Milliseconds of counted time until a session expires; 0 if there is none of that number.
+    public long sessionMillis(long session) {
+        Session found = sessions.get(session);
+        return found == null ? 0 : found.ends() - now;
+    }
+
     /// Whether this transaction was done already, so that it would only return its result again.
     public boolean isRepeated(Commit commit) {
         Session session = sessions.get(commit.session());

@@ -14,7 +14,8 @@ sealed interface Answer {
     /// @param answers one for each transaction, in their order
     record Batched(List<Answer> answers) implements Answer {}
 
-    record Found(View view) implements Answer {}
+    /// @param sessionMillis the group's time until the requested session expires; 0 if that is not known
+    record Found(View view, long sessionMillis) implements Answer {}
 
     /// @param revision up to which all changes are told
     /// @param compacted whether some after the known revision are forgotten

@@ -96,16 +96,16 @@ final class Caller {
     }
 
     /// @param sent when the request was sent that was answered: what it did came later
-    record Submitted(Done done, long sent) {}
+    record Answered<T>(T answer, long sent) {}
 
     /// Changes the store.
     ///
     /// @throws CoordinationException UNKNOWN if a transaction may have been done, or may still be. It can be no
     ///     more once the next one of its session was answered
-    Submitted submit(Command command, Duration patience) throws CoordinationException {
-        Attempts attempts = attempts(new Submit(command), patience);
-        return switch (expect(attempts.run(), Changed.class).result()) {
-            case Done done -> new Submitted(done, attempts.sent);
+    Answered<Done> submit(Command command, Duration patience) throws CoordinationException {
+        Answered<Changed> changed = askTimed(new Submit(command), patience, Changed.class);
+        return switch (changed.answer().result()) {
+            case Done done -> new Answered<>(done, changed.sent());
             case Refused refused -> throw new CoordinationException(kind(refused.reason()), refused.message());
         };
     }
@@ -122,7 +122,13 @@ final class Caller {
     /// @throws CoordinationException UNAVAILABLE or UNKNOWN when the time is over, and at once what all nodes
     ///     refuse
     <T extends Answer> T ask(Request request, Duration patience, Class<T> expected) throws CoordinationException {
-        return expect(attempts(request, patience).run(), expected);
+        return askTimed(request, patience, expected).answer();
+    }
+
+    <T extends Answer> Answered<T> askTimed(Request request, Duration timeout, Class<T> expected)
+            throws CoordinationException {
+        Attempts attempts = attempts(request, timeout);
+        return new Answered<>(expect(attempts.run(), expected), attempts.sent);
     }
 
     private Attempts attempts(Request request, Duration patience) throws CoordinationException {

@@ -13,7 +13,6 @@ import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
-import network.mycelium.spores.Session;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Outcome;
 import network.mycelium.spores.Watch;
@@ -34,7 +33,7 @@ import org.osgi.service.component.annotations.Reference;
 /// The primary spore as all of this node's bundles use it. It also answers other nodes, where this one is a
 /// member of the group.
 @Component(
-        service = {Coordination.class, GroupAdmin.class},
+        service = {Coordination.class, GroupAdmin.class, GroupCoordination.class},
         immediate = true)
 public final class GroupCoordination implements Coordination, GroupAdmin {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
@@ -102,7 +101,7 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
     }
 
     @Override
-    public Coordination within(Duration other) {
+    public GroupCoordination within(Duration other) {
         return new GroupCoordination(this, other);
     }
 
@@ -177,7 +176,7 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
     }
 
     @Override
-    public Session open(Duration life) throws CoordinationException {
+    public RenewedSession open(Duration life) throws CoordinationException {
         if (life.compareTo(SHORTEST) < 0 || life.compareTo(LONGEST) > 0) {
             throw new CoordinationException(Kind.INVALID, "a session timeout must be 1 s to a day, not " + life);
         }

@@ -73,7 +73,8 @@ final class Messages {
                 out.setRead(CoordinationProto.Read.newBuilder()
                         .setRange(message(read.range()))
                         .setLimit(read.limit())
-                        .setStale(read.stale()));
+                        .setStale(read.stale())
+                        .setSession(read.session()));
             case Poll poll ->
                 out.setPoll(CoordinationProto.Poll.newBuilder()
                         .setRange(message(poll.range()))
@@ -100,7 +101,7 @@ final class Messages {
         return switch (in.getKindCase()) {
             case READ -> {
                 var read = in.getRead();
-                yield new Read(range(read.getRange()), read.getLimit(), read.getStale());
+                yield new Read(range(read.getRange()), read.getLimit(), read.getStale(), read.getSession());
             }
             case POLL -> {
                 var poll = in.getPoll();
@@ -163,7 +164,7 @@ final class Messages {
                         BATCHED,
                         batched.answers().stream().map(Messages::encode).toList());
             }
-            case Found found -> out.setView(message(found.view()));
+            case Found found -> out.setView(message(found));
             case Changes changes -> out.setChanges(message(changes));
             case Inspected inspected -> out.setState(message(inspected.state()));
             case Elsewhere elsewhere ->
@@ -179,12 +180,14 @@ final class Messages {
         return out.build().toByteArray();
     }
 
-    private static CoordinationProto.View message(View view) {
+    private static CoordinationProto.View message(Found found) {
+        View view = found.view();
         var out = CoordinationProto.View.newBuilder();
         view.keys().forEach(key -> out.addKeys(message(key)));
         return out.setRevision(view.revision())
                 .setMore(view.more())
                 .setAgePlusOne(view.age().map(age -> age.toMillis() + 1).orElse(0L))
+                .setSessionMillis(found.sessionMillis())
                 .build();
     }
 
@@ -254,7 +257,7 @@ final class Messages {
         }
         var in = ANSWERS.parse(bytes);
         return switch (in.getKindCase()) {
-            case VIEW -> new Found(view(in.getView()));
+            case VIEW -> new Found(view(in.getView()), in.getView().getSessionMillis());
             case CHANGES -> changes(in.getChanges());
             case STATE -> new Inspected(state(in.getState()));
             case ELSEWHERE -> {

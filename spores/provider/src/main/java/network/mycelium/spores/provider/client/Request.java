@@ -15,7 +15,12 @@ sealed interface Request {
     /// Answered with a [Answer.Found].
     ///
     /// @param stale whether what the asked node has will do, however old it is
-    record Read(Range range, int limit, boolean stale) implements Request {}
+    /// @param session whose remaining time a leader adds to the response; 0 for none
+    record Read(Range range, int limit, boolean stale, long session) implements Request {
+        Read(Range range, int limit, boolean stale) {
+            this(range, limit, stale, 0);
+        }
+    }
 
     /// Waits for changes after a revision. Answered with [Answer.Changes].
     record Poll(Range range, long after, int millis) implements Request {}

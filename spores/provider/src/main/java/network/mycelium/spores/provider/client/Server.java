@@ -196,11 +196,12 @@ final class Server implements ProtocolHandler, MetricSource {
             case Read read
             when read.stale() -> {
                 Duration age = group.age();
-                yield new Found(result(group.readLocal(store -> Excerpt.view(store, read, Optional.of(age)))));
+                yield new Found(result(group.readLocal(store -> Excerpt.view(store, read, Optional.of(age)))), 0);
             }
             case Read read ->
                 group.status().leads()
-                        ? new Found(result(group.read(store -> Excerpt.view(store, read, Optional.empty()))))
+                        ? result(group.read(store -> new Found(
+                                Excerpt.view(store, read, Optional.empty()), group.sessionMillis(read.session()))))
                         : elsewhere(group);
             case Poll poll -> poll(poll, group);
             case Inspect inspect -> {

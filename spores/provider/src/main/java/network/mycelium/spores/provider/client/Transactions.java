@@ -1,9 +1,12 @@
 package network.mycelium.spores.provider.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.TreeSet;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
+import network.mycelium.spores.KeyValue;
+import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Outcome;
 import network.mycelium.spores.core.store.Command.Close;
@@ -11,7 +14,9 @@ import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Command.Open;
 import network.mycelium.spores.core.store.Command.Renew;
 import network.mycelium.spores.core.store.Result.Done;
-import network.mycelium.spores.provider.client.Caller.Submitted;
+import network.mycelium.spores.provider.client.Answer.Found;
+import network.mycelium.spores.provider.client.Caller.Answered;
+import network.mycelium.spores.provider.client.Request.Read;
 
 /// A session as the group has it, and its transactions. Each has a number and is done once, however often it is
 /// sent. The group keeps a result until a later transaction says that it came.
@@ -31,7 +36,7 @@ final class Transactions {
 
     private long last;
     private boolean ended;
-    /// The send time of the last acknowledged heartbeat.
+    /// From when the session lives for one life at least, such as the send time of an acknowledged heartbeat.
     private long renewed;
 
     private Transactions(Caller caller, long id, Duration life, long renewed) {
@@ -42,8 +47,8 @@ final class Transactions {
     }
 
     static Transactions open(Caller caller, Duration life, Duration patience) throws CoordinationException {
-        Submitted opened = caller.submit(new Open(life.plus(STEP).toMillis()), patience);
-        return new Transactions(caller, opened.done().revision(), life, opened.sent());
+        Answered<Done> opened = caller.submit(new Open(life.plus(STEP).toMillis()), patience);
+        return new Transactions(caller, opened.answer().revision(), life, opened.sent());
     }
 
     long id() {
@@ -55,8 +60,13 @@ final class Transactions {
     }
 
     /// For how long the group keeps it at least; zero once it ended.
-    synchronized Duration left() {
-        Duration left = life.minusNanos(System.nanoTime() - renewed);
+    Duration left() {
+        return leftAt(System.nanoTime());
+    }
+
+    /// As [#left], counted from a moment of [System#nanoTime].
+    synchronized Duration leftAt(long nanos) {
+        Duration left = life.minusNanos(nanos - renewed);
         return ended || left.isNegative() ? Duration.ZERO : left;
     }
 
@@ -82,6 +92,18 @@ final class Transactions {
         }
     }
 
+    /// Reads the first key of a range, and asks the leader how long the session still lives. A read does not wait for
+    /// uncommitted entries, and the group's time pauses behind them. So this extends [#left]
+    /// while a heartbeat
+    /// waits in the log.
+    List<KeyValue> confirm(Range range, Duration timeout) throws CoordinationException {
+        Answered<Found> read = caller.askTimed(new Read(range, 1, false, id), timeout, Found.class);
+        long millis =
+                Math.clamp(read.answer().sessionMillis(), 0, life.plus(STEP).toMillis());
+        extend(read.sent() + Duration.ofMillis(millis).minus(STEP).minus(life).toNanos());
+        return read.answer().view().keys();
+    }
+
     void close(Duration patience) throws CoordinationException {
         end();
         caller.submit(new Close(id), patience);
@@ -98,9 +120,13 @@ final class Transactions {
         ended = true;
     }
 
-    private synchronized Done alive(Submitted sign) {
-        renewed = Math.max(renewed, sign.sent());
-        return sign.done();
+    private Done alive(Answered<Done> sign) {
+        extend(sign.sent());
+        return sign.answer();
+    }
+
+    private synchronized void extend(long from) {
+        renewed = Math.max(renewed, from);
     }
 
     private synchronized long begin(long end) throws CoordinationException {

@@ -1,7 +1,7 @@
 package network.mycelium.spores.provider.fence;
 
 import java.time.Duration;
-import network.mycelium.spores.Session;
+import network.mycelium.spores.provider.client.RenewedSession;
 
 /// The session behind a fence of this node. A session renews itself, so this one is closed when nobody asked for
 /// another
@@ -9,7 +9,7 @@ import network.mycelium.spores.Session;
 ///
 /// Thread-safe.
 final class HeldKey implements AutoCloseable {
-    private final Session session;
+    private final RenewedSession session;
     private final long number;
     private final Duration term;
     private final Thread watch;
@@ -19,7 +19,7 @@ final class HeldKey implements AutoCloseable {
 
     private boolean replacing;
 
-    private HeldKey(Session session, String name, long number, Duration term) {
+    private HeldKey(RenewedSession session, String name, long number, Duration term) {
         this.session = session;
         this.number = number;
         this.term = term;
@@ -28,7 +28,7 @@ final class HeldKey implements AutoCloseable {
     }
 
     /// @param number of the grant
-    static HeldKey of(Session session, String name, long number, Duration term) {
+    static HeldKey of(RenewedSession session, String name, long number, Duration term) {
         var key = new HeldKey(session, name, number, term);
         key.watch.start();
         return key;
@@ -46,7 +46,7 @@ final class HeldKey implements AutoCloseable {
         session.close();
     }
 
-    Session session() {
+    RenewedSession session() {
         return session;
     }
 
@@ -54,8 +54,16 @@ final class HeldKey implements AutoCloseable {
         return number;
     }
 
-    synchronized Duration promise() {
-        return promise;
+    /// The term that a renewal may promise. A holder stops after two thirds of it. A partial term is shortened further,
+    /// so that as much time remains for stopping as with the configured one.
+    ///
+    /// @param left how long the session lives
+    synchronized Duration termWithin(Duration left, Duration configured) {
+        if (left.compareTo(promise) >= 0) {
+            return promise;
+        }
+        Duration usable = left.minus(configured.dividedBy(3));
+        return Duration.ofNanos(Math.clamp(usable.toNanos() / 2 * 3, 0, left.toNanos()));
     }
 
     /// Whether the caller is to move the key to a session with another term, and then to call [#endReplacing]. The key
@@ -71,6 +79,13 @@ final class HeldKey implements AutoCloseable {
 
     synchronized void endReplacing() {
         replacing = false;
+        notifyAll();
+    }
+
+    synchronized void awaitReplacing() throws InterruptedException {
+        while (replacing) {
+            wait();
+        }
     }
 
     /// Its holder has another term from now.

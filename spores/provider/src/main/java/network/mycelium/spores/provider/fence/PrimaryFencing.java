@@ -30,7 +30,9 @@ import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Transaction.Outcome;
-import network.mycelium.spores.provider.client.GroupAdmin;
+import network.mycelium.spores.provider.client.GroupCoordination;
+import network.mycelium.spores.provider.client.RenewedSession;
+import network.mycelium.spores.provider.client.RenewedSession.Renewal;
 import network.mycelium.spores.provider.group.PrimarySpore;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -53,7 +55,7 @@ public final class PrimaryFencing implements FencingAuthority {
     private static final Range EPOCH = Range.of(FenceKeys.EPOCH);
     private static final Logger LOG = System.getLogger(PrimaryFencing.class.getName());
 
-    private final Coordination store;
+    private final GroupCoordination store;
     private final String self;
     private final LongSupplier group;
     private final FenceTerm terms;
@@ -69,17 +71,17 @@ public final class PrimaryFencing implements FencingAuthority {
     @Activate
     public PrimaryFencing(
             @Reference Host host,
-            @Reference Coordination store,
+            @Reference GroupCoordination store,
             @Reference PrimarySpore spore,
-            @Reference GroupAdmin admin,
             @Reference FenceTerm terms) {
-        this(store, host.id().toString(), spore::epoch, terms, admin::leaseTime);
+        this(store, host.id().toString(), spore::epoch, terms, store::leaseTime);
     }
 
     /// @param self this node's peer id
     /// @param group epoch of the group that keeps the store
-    /// @param needed see [GroupAdmin#leaseTime]
-    PrimaryFencing(Coordination store, String self, LongSupplier group, FenceTerm terms, Supplier<Duration> needed) {
+    /// @param needed see [GroupCoordination#leaseTime]
+    PrimaryFencing(
+            GroupCoordination store, String self, LongSupplier group, FenceTerm terms, Supplier<Duration> needed) {
         this.store = store;
         this.self = self;
         this.group = group;
@@ -132,7 +134,7 @@ public final class PrimaryFencing implements FencingAuthority {
                 throw heldBy(name, holder.getFirst());
             }
             Duration term = term();
-            Session session = store.open(term);
+            RenewedSession session = store.open(term);
             try {
                 Outcome outcome = session.commit(Transaction.when(
                                 new Unchanged(HELD + name, 0),
@@ -167,7 +169,7 @@ public final class PrimaryFencing implements FencingAuthority {
         return revision - number(revision) == other - number(other);
     }
 
-    private void hold(Grant grant, Session session) {
+    private void hold(Grant grant, RenewedSession session) {
         HeldKey before = held.put(grant.name(), HeldKey.of(session, grant.name(), grant.number(), grant.term()));
         if (before != null) {
             before.close();
@@ -255,9 +257,11 @@ public final class PrimaryFencing implements FencingAuthority {
 
     @Override
     public boolean renew(Grant grant) throws FencingException {
-        return renew(grant, grant.term())
-                .filter(renewed -> renewed.term().equals(grant.term()))
-                .isPresent();
+        Optional<Grant> renewed = renew(grant, grant.term());
+        if (renewed.isPresent() && !renewed.get().term().equals(grant.term())) {
+            throw new FencingException(Kind.UNAVAILABLE, "The primary spore cannot grant a whole term now.");
+        }
+        return renewed.isPresent();
     }
 
     @Override
@@ -268,8 +272,13 @@ public final class PrimaryFencing implements FencingAuthority {
     private Optional<Grant> renew(Grant grant, Duration wanted) throws FencingException {
         Duration life = Collections.max(List.of(wanted, grant.term()));
         HeldKey mine = held.get(grant.name());
+        Optional<Duration> left;
         try {
-            if (mine == null || mine.number() != grant.number() || !renewSession(grant, mine)) {
+            left = mine == null || mine.number() != grant.number() ? Optional.empty() : renewSession(grant, mine);
+            if (left.isEmpty() && mine != null && wasReplaced(grant, mine)) {
+                return renew(grant, wanted);
+            }
+            if (left.isEmpty()) {
                 Optional<HeldKey> resumed = rebind(grant, life, _ -> true);
                 // A former session ends by itself; closing it now would only delay the response.
                 resumed.ifPresent(key -> held.put(grant.name(), key));
@@ -282,31 +291,39 @@ public final class PrimaryFencing implements FencingAuthority {
         if (mine.beginReplacing(life)) {
             Thread.ofVirtual().name("fence term").start(() -> replace(grant, mine, life));
         }
-        Duration term = Collections.min(List.of(wanted, mine.promise()));
+        Duration term = Collections.min(List.of(wanted, mine.termWithin(left.get(), terms.get())));
         return Optional.of(new Grant(grant.name(), grant.epoch(), grant.number(), term));
     }
 
-    /// @return false if the session has ended, or the key is not bound to it
-    private boolean renewSession(Grant grant, HeldKey mine) throws CoordinationException {
-        List<KeyValue> key;
+    /// @return how long the session lives; empty if it has ended, or the key is not bound to it
+    private Optional<Duration> renewSession(Grant grant, HeldKey mine) throws CoordinationException {
+        Renewal renewal;
         try {
-            key = mine.session()
-                    .commit(Transaction.of(new Get(Range.of(HELD + grant.name()), 1)))
-                    .found()
-                    .getFirst();
+            renewal = mine.session().keepAlive(Range.of(HELD + grant.name()));
         } catch (CoordinationException e) {
             if (e.kind() != CoordinationException.Kind.SESSION_ENDED) {
                 throw e;
             }
             held.remove(grant.name(), mine);
-            return false;
+            return Optional.empty();
         }
-        boolean holds =
-                isOf(grant, key) && key.getFirst().session() == mine.session().id();
-        if (holds) {
-            mine.renewed();
+        if (!isOf(grant, renewal.keys())
+                || renewal.keys().getFirst().session() != mine.session().id()) {
+            return Optional.empty();
         }
-        return holds;
+        mine.renewed();
+        return Optional.of(renewal.left());
+    }
+
+    /// Whether [#replace] has moved the key. Moving it once more would take two writes, which a slow group delays.
+    private boolean wasReplaced(Grant grant, HeldKey mine) throws FencingException {
+        try {
+            mine.awaitReplacing();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new FencingException(Kind.UNAVAILABLE, "The renewal of a fencing lease was interrupted.", e);
+        }
+        return !mine.equals(held.getOrDefault(grant.name(), mine));
     }
 
     private void replace(Grant grant, HeldKey mine, Duration life) {
@@ -338,7 +355,7 @@ public final class PrimaryFencing implements FencingAuthority {
         if (!isOf(grant, key) || !from.test(key.getFirst().session())) {
             return Optional.empty();
         }
-        Session session = store.open(life);
+        RenewedSession session = store.open(life);
         Outcome outcome;
         try {
             outcome = session.commit(Transaction.when(

@@ -227,6 +227,11 @@ public final class Group implements Raft.Output, AutoCloseable {
         });
     }
 
+    /// See [SessionClock#left]. Only the question of a [#read] may call it.
+    public long sessionMillis(long session) {
+        return clock.left(session);
+    }
+
     /// Reads what this node has, which may be old.
     public <T> CompletableFuture<T> readLocal(Function<Store, T> question) {
         return loop.request(answer -> answer.complete(question.apply(machine.store())));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -12,7 +13,7 @@ import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingAuthority.Grant;
 import network.mycelium.component.fence.FencingException;
-import network.mycelium.spores.Coordination;
+import network.mycelium.spores.provider.client.GroupCoordination;
 import network.mycelium.spores.provider.client.TestClients;
 import network.mycelium.spores.provider.raft.TestGroup;
 import org.awaitility.Awaitility;
@@ -35,7 +36,7 @@ class PrimaryFencingTest {
     Path folder;
 
     private TestGroup group;
-    private Coordination store;
+    private GroupCoordination store;
     private PrimaryFencing one;
     private PrimaryFencing other;
     /// Has the short term, so it is the one that begins epochs.
@@ -201,6 +202,38 @@ class PrimaryFencingTest {
         TestClients.on(group, 9).advance(Grant.MAX_NUMBER + 1, SOON);
         Grant after = await(brief, "b");
         assertThat(after.token()).isGreaterThan(before.token());
+    }
+
+    @Test
+    void a_lease_is_extended_while_the_log_is_stalled() throws Exception {
+        Grant grant = first("a");
+        long acquired = System.nanoTime();
+        group.stallLog();
+
+        Awaitility.await().atMost(SOON).until(() -> {
+            Duration later = Duration.ofNanos(System.nanoTime() - acquired);
+            Grant next = one.extend(grant).orElseThrow();
+            assertThat(next.token()).isEqualTo(grant.token());
+            assertThat(next.term()).isLessThanOrEqualTo(LONG);
+            return later.plus(next.term().dividedBy(3).multipliedBy(2))
+                            .compareTo(LONG.dividedBy(3).multipliedBy(2))
+                    > 0;
+        });
+
+        group.resumeLog();
+        awaitTerm(grant, LONG);
+        assertThatThrownBy(() -> other.acquire("a")).hasMessageContaining("held by one");
+    }
+
+    @Test
+    void a_partial_term_leaves_a_third_of_the_configured_one_for_stopping() throws Exception {
+        try (var key = HeldKey.of(store.open(LONG), "a", 1, Duration.ofMinutes(45))) {
+            Map.of(50, 2700, 45, 2700, 30, 1800, 15, 900, 9, 360, 5, 0, 1, 0)
+                    .forEach((left, seconds) -> assertThat(
+                                    key.termWithin(Duration.ofMinutes(left), Duration.ofMinutes(15)))
+                            .as("%d minutes left", left)
+                            .isEqualTo(Duration.ofSeconds(seconds)));
+        }
     }
 
     private Grant awaitTerm(Grant grant, Duration term) {

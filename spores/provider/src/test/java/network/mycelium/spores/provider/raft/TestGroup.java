@@ -2,6 +2,8 @@ package network.mycelium.spores.provider.raft;
 
 import static org.awaitility.Awaitility.await;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -39,6 +42,7 @@ public final class TestGroup implements AutoCloseable {
     private final List<Integer> founders;
     private final Map<Integer, Member> members = new HashMap<>();
     private final Map<Integer, MemoryHost> hosts = new HashMap<>();
+    private volatile CompletableFuture<Void> disks = CompletableFuture.completedFuture(null);
 
     public TestGroup(Path folder, int size) throws Exception {
         this.folder = folder;
@@ -69,7 +73,32 @@ public final class TestGroup implements AutoCloseable {
         Configuration first =
                 Configuration.of(founders.stream().map(n -> id(n).toString()).toArray(String[]::new));
         members.put(
-                node, new Member(new Group(host(node), "test", id(node).toString(), first, log, CONFIG).start(), log));
+                node,
+                new Member(
+                        new Group(host(node), "test", id(node).toString(), first, stalling(log), CONFIG).start(), log));
+    }
+
+    private Log stalling(Log log) {
+        return (Log) Proxy.newProxyInstance(
+                Log.class.getClassLoader(), new Class<?>[] {Log.class}, (_, method, with) -> {
+                    if (method.getName().equals("append")) {
+                        disks.join();
+                    }
+                    try {
+                        return method.invoke(log, with);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+    }
+
+    /// Nothing commits until [#resumeLog], as behind a large entry on a slow link. Heartbeats still arrive.
+    public void stallLog() {
+        disks = new CompletableFuture<>();
+    }
+
+    public void resumeLog() {
+        disks.complete(null);
     }
 
     /// The node is gone, at once.
@@ -122,6 +151,7 @@ public final class TestGroup implements AutoCloseable {
 
     @Override
     public void close() throws Exception {
+        resumeLog();
         for (int node : List.copyOf(members.keySet())) {
             kill(node);
         }
