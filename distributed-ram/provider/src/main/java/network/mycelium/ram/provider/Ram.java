@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.files.BackupMarks;
 import network.mycelium.identity.NetworkIdentity;
@@ -54,7 +55,12 @@ public final class Ram implements Replication, UnusableSettings {
     volatile Fencing fencing;
 
     @Activate
-    public Ram(BundleContext context, RamConfig config, @Reference Host host, @Reference NetworkIdentity identity)
+    public Ram(
+            BundleContext context,
+            RamConfig config,
+            @Reference Host host,
+            @Reference NetworkIdentity identity,
+            @Reference FenceTerm term)
             throws IOException {
         Path folder = Path.of(context.getProperty("mycelium.home"), "state", "ram");
         // Which of two nodes has a guest, an old copy does not know.
@@ -67,6 +73,7 @@ public final class Ram implements Replication, UnusableSettings {
                 () -> fencing,
                 () -> guests,
                 Duration.ofMillis(config.interval()));
+        node.fenceTerm(term);
         node.failureTimeout(Duration.ofMillis(config.failure_timeout_millis()));
         try {
             if (!config.throttle().isBlank()) {

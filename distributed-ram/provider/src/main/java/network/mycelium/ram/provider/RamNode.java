@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
@@ -67,6 +68,7 @@ final class RamNode implements AutoCloseable {
     private final AutoCloseable offer;
     private volatile Optional<Throttle> throttle = Optional.empty();
     private volatile Duration failureTimeout = Duration.ofMillis(RamConfig.FAILURE_TIMEOUT_MILLIS);
+    private volatile FenceTerm fenceTerm = () -> FenceTerm.DEFAULT;
 
     /// @param guests null while nobody runs guests here
     /// @param folder stores the state that must outlive this process
@@ -85,6 +87,7 @@ final class RamNode implements AutoCloseable {
                 new Marks(folder.resolve("alone")),
                 new Bonds(folder.resolve("bonds")),
                 fencing,
+                () -> fenceTerm.get(),
                 members::between,
                 () -> throttle,
                 () -> failureTimeout.toNanos() / 1000);
@@ -101,6 +104,10 @@ final class RamNode implements AutoCloseable {
     /// Applies to replications that start from now on.
     void failureTimeout(Duration timeout) {
         failureTimeout = timeout;
+    }
+
+    void fenceTerm(FenceTerm configured) {
+        fenceTerm = configured;
     }
 
     Replica replicate(Guest guest, PeerId backup, Replication.Owner owner) throws IOException {

@@ -6,12 +6,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.component.fence.Fence;
 import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.fence.FencingException;
 
 /// Gives the fences of a network in one process. Each is held until it is closed.
 final class FakeFencing implements Fencing {
+    /// What a holder has of the shortest term that the settings allow.
+    static final Duration SHORTEST = Duration.ofSeconds(4);
+
+    final AtomicInteger released = new AtomicInteger();
     private final Map<String, Fence> held = new ConcurrentHashMap<>();
     /// For how long each is held, as its holder sees it.
     volatile Duration term = Duration.ofSeconds(10);
@@ -42,6 +47,7 @@ final class FakeFencing implements Fencing {
             @Override
             public void close() {
                 held.remove(name, this);
+                released.incrementAndGet();
             }
         };
         if (held.putIfAbsent(name, fence) != null) {

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +39,7 @@ class KillTest {
     void start() throws Exception {
         host.listenOn(List.of(Multiaddr.parse("/ip4/127.0.0.1/tcp/0")));
         // Whoever went on keeps it for so long, and the next one needs it.
-        fencing.term = Duration.ofMillis(1_500);
+        fencing.term = FakeFencing.SHORTEST;
         FarFencing.serve(host, fencing);
         node = new RamNode(
                 host,

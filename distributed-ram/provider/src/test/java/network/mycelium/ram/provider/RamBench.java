@@ -206,7 +206,7 @@ final class RamBench implements Replication.Owner {
     private void deaths() throws Exception {
         // A pair of before may have the guest's fence still.
         var fresh = new FakeFencing();
-        fresh.term = Duration.ofMillis(1_500);
+        fresh.term = FakeFencing.SHORTEST;
         List<Double> times = new ArrayList<>();
         try (Swarm host = swarm()) {
             FarFencing.serve(host, fresh);

@@ -142,16 +142,27 @@ class ReplicationTest {
         replicate();
         TestStandby standby = made.join();
         standby.settled = false;
-        fencing.term = Duration.ofSeconds(2);
+        fencing.term = FakeFencing.SHORTEST;
         reached = null;
         first.close();
         standby.resumed.get(SECONDS, TimeUnit.SECONDS);
-        await().during(Duration.ofSeconds(3))
+        await().during(FakeFencing.SHORTEST.plusSeconds(1))
                 .atMost(SECONDS, TimeUnit.SECONDS)
                 .until(() -> fencing.held("ram/guest").isPresent());
         standby.settled = true;
         await().atMost(SECONDS, TimeUnit.SECONDS)
                 .until(() -> fencing.held("ram/guest").isEmpty());
+    }
+
+    /// The primary could have held a fence of the configured term, continued and released it meanwhile.
+    @Test
+    void a_fence_with_a_lengthened_term_does_not_let_a_late_backup_continue() throws Exception {
+        replicate();
+        there.fenceTerm(() -> Duration.ofMillis(RamConfig.FAILURE_TIMEOUT_MILLIS));
+        reached = null;
+        first.close();
+        await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> fencing.released.get() > 0);
+        assertThat(made.join().resumed).isNotDone();
     }
 
     @Test

@@ -237,7 +237,7 @@ public final class Pair {
 
     /// The fence was granted.
     ///
-    /// @param left of it
+    /// @param left of it; at most two thirds of the configured term `T`, even if it was granted for longer
     public void fenced(long left, long now) {
         boolean isInTime = now - answered < left;
         if (state == State.ASKS_FENCE && isSilent(now) && isInTime) {

@@ -36,7 +36,9 @@ final class GuestFence {
                 Fence taken = fencing.acquire(name);
                 locked.accept(() -> {
                     fence = taken;
-                    pair.fenced(taken.left().toNanos() / 1_000, Linux.micros());
+                    // A slow authority grants longer terms, and the other side may have had a shorter one.
+                    long configured = node.fenceTerm().get().toNanos() / 3 * 2;
+                    pair.fenced(Math.min(taken.left().toNanos(), configured) / 1_000, Linux.micros());
                 });
             } catch (FencingException e) {
                 LOG.log(Level.DEBUG, "requesting the fencing lease {0} again: {1}", name, e.getMessage());
