@@ -34,7 +34,7 @@ class WrongClockIT {
     }
 
     private static void awaitHealthy(NodeProcess node) {
-        await().untilAsserted(() -> assertThat(node.send("node", "health")).returns(0, NodeProcess.Answer::exit));
+        await().untilAsserted(() -> node.send("node", "health").ok());
     }
 
     @Test

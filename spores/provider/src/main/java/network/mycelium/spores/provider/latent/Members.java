@@ -81,7 +81,9 @@ public interface Members extends Predicate<PeerId> {
 
             @Override
             public Duration ahead() {
-                return presence.ahead();
+                Duration ahead = presence.ahead();
+                // Two nodes would each adopt the other's clock. They use the later one, as a reset clock is early.
+                return ahead.toSeconds() > 0 && presence.present().size() <= 2 ? Duration.ZERO : ahead;
             }
 
             @Override

@@ -37,9 +37,14 @@ final class Clocks {
         return heard.values().stream().map(one -> one.now(nanos)).toList();
     }
 
-    /// By how much this node's clock is ahead of their median.
+    /// By how much this node's clock is ahead of their median. Between two middle clocks, this node's decides.
     Duration ahead() {
         List<Long> others = now().stream().sorted().toList();
-        return others.isEmpty() ? Duration.ZERO : Duration.ofMillis(own.millis() - others.get(others.size() / 2));
+        if (others.isEmpty()) {
+            return Duration.ZERO;
+        }
+        long mine = own.millis();
+        return Duration.ofMillis(
+                mine - Math.clamp(mine, others.get((others.size() - 1) / 2), others.get(others.size() / 2)));
     }
 }

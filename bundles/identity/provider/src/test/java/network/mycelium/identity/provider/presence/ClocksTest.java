@@ -29,4 +29,13 @@ class ClocksTest {
         clocks.forget(Keys.envelopes(3).self());
         assertThat(clocks.now()).hasSize(2);
     }
+
+    @Test
+    void one_wrong_clock_of_three_is_outvoted_in_either_direction() {
+        heard(1, 0);
+        for (long wrong : new long[] {100 * HOUR, -100 * HOUR}) {
+            heard(2, wrong);
+            assertThat(clocks.ahead()).isBetween(Duration.ofMinutes(-1), Duration.ofMinutes(1));
+        }
+    }
 }
