@@ -1,6 +1,7 @@
 package network.mycelium.spores.provider.client;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
@@ -70,7 +71,9 @@ final class LockQueue {
                         Kind.HELD, "the lock %s is held by %s".formatted(contest.name(), holder.text()));
             }
             try {
-                if (watch.next(left).stream().anyMatch(event -> event.value().isEmpty())) {
+                // The end of this session is no event of that key.
+                Duration step = Collections.min(List.of(left, session.left()));
+                if (watch.next(step).stream().anyMatch(event -> event.value().isEmpty())) {
                     return;
                 }
             } catch (CoordinationException e) {

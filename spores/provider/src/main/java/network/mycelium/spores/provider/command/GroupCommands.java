@@ -128,6 +128,10 @@ public final class GroupCommands implements CommandGroup {
         String before = group.state(TIMEOUT).leader();
         group.transfer(to, TIMEOUT);
         Optional<String> now = successor(group, before);
+        if (now.filter(leader -> !leader.startsWith(to)).isPresent()) {
+            throw new IllegalStateException(
+                    "%s lost the election, and %s leads. Run the command again.".formatted(node, node(now.get())));
+        }
         return now.map(leader -> node(leader) + " leads.")
                 .orElse("The transfer was requested, but the leader has not changed. See `spore members`.");
     }

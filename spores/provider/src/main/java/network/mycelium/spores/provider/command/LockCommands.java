@@ -120,22 +120,36 @@ public final class LockCommands implements CommandGroup {
         Duration wait = a.duration("--wait");
         byte[] value = a.text("--value").getBytes(UTF_8);
         caller.run(new Election(name).join(1, value));
-        try (Session session = caller.keys().open(LIFE)) {
-            Lock lock = session.lock(name, value, wait);
-            if (a.has("--heartbeat")) {
-                if (beat(lock, session, a.input(), out)) {
+        long end = System.nanoTime() + wait.toNanos();
+        while (true) {
+            try (Session session = caller.keys().open(LIFE)) {
+                try {
+                    hold(session.lock(name, value, Duration.ofNanos(end - System.nanoTime())), session, a, out);
                     return null;
+                } catch (CoordinationException e) {
+                    // A node that was paused or cut off while it waited joins the queue again.
+                    if (session.left().isPositive() || System.nanoTime() - end >= 0) {
+                        throw e;
+                    }
                 }
-            } else {
-                out.println(
-                        a.has("--json")
-                                ? Json.write(Map.of("lock", name, "token", lock.token()))
-                                : "%s is held, with the token %d. Interrupt this command to release it."
-                                        .formatted(name, lock.token()));
-                var ended = new CountDownLatch(1);
-                session.ended().thenRun(ended::countDown);
-                ended.await();
             }
+        }
+    }
+
+    private static void hold(Lock lock, Session session, Arguments a, PrintStream out) throws InterruptedException {
+        if (a.has("--heartbeat")) {
+            if (beat(lock, session, a.input(), out)) {
+                return;
+            }
+        } else {
+            out.println(
+                    a.has("--json")
+                            ? Json.write(Map.of("lock", lock.name(), "token", lock.token()))
+                            : "%s is held, with the token %d. Interrupt this command to release it."
+                                    .formatted(lock.name(), lock.token()));
+            var ended = new CountDownLatch(1);
+            session.ended().thenRun(ended::countDown);
+            ended.await();
         }
         throw new IllegalStateException("The lock is lost: this node was cut off from the primary spore.");
     }

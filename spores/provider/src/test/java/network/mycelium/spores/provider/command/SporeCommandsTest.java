@@ -29,6 +29,7 @@ import network.mycelium.spores.Lock;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Operation;
 import network.mycelium.spores.Transaction.Operation.Put;
+import network.mycelium.spores.core.store.Command.Close;
 import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Command.Open;
 import network.mycelium.spores.core.store.Store;
@@ -41,6 +42,7 @@ import network.mycelium.spores.provider.raft.KeyReaper;
 import network.mycelium.spores.provider.raft.TestGroup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -139,6 +141,18 @@ class SporeCommandsTest {
         assertThat(spore("spore", "watch", "a", "--after", "0", "--count", "2")).isEqualTo("1 a = 1\n2 a is deleted\n");
         assertThat(spore("spore", "watch", "a", "--after", "1", "--count", "1", "--json"))
                 .isEqualTo("{\"revision\":2,\"key\":\"a\",\"value\":null}\n");
+    }
+
+    @Test
+    @Tag("slow")
+    void a_waiter_whose_session_ends_joins_the_queue_again() throws Exception {
+        coordination.open(Duration.ofHours(1)).lock("db", new byte[0], Duration.ZERO);
+        Thread command = Thread.startVirtualThread(() -> run("spore", "lock", "db", "--wait", "1h"));
+        await().until(() -> spore("spore", "locks").matches("(?s).*db +waits +2 +2 .*"));
+        group.group(1).orElseThrow().submit(new Close(2)).get();
+        await().atMost(Duration.ofSeconds(90))
+                .until(() -> spore("spore", "locks").matches("(?s).*db +waits +\\d+ +3 .*"));
+        command.interrupt();
     }
 
     @Test
