@@ -109,6 +109,8 @@
     <module>bundles/kubernetes/provider</module>
     <module>bundles/federation/core</module>
     <module>bundles/federation/provider</module>
+    <module>bundles/karaf/logging</module>
+    <module>bundles/karaf/base</module>
     <module>bundles/greeter/api</module>
     <module>bundles/greeter/provider</module>
     <module>itests/kit</module>

@@ -74,6 +74,7 @@ class ArchitectureIT {
     private static Set<String> exported() {
         Set<String> exported = new HashSet<>();
         MODULES.forEach(module -> exported.addAll(module.exports()));
+        exported.removeIf(name -> !Layers.isOurs(name));
         return exported;
     }
 
@@ -259,7 +260,10 @@ class ArchitectureIT {
         Set<String> broken = new TreeSet<>();
         for (BuiltModule module : MODULES) {
             String name = module.name();
-            if (!module.isApi() && !module.exports().isEmpty()) {
+            // Karaf's base exists to export the packages of others.
+            boolean isBase = name.startsWith("network.mycelium.karaf.")
+                    && module.exports().stream().noneMatch(Layers::isOurs);
+            if (!module.isApi() && !isBase && !module.exports().isEmpty()) {
                 broken.add(name + " exports " + module.exports() + "; only an api exports packages");
             }
             if (!module.headers().getValue("Bundle-License").startsWith("MIT")) {

@@ -49,8 +49,8 @@ final class FelixSetup {
         Map<String, String> config = new HashMap<>();
         config.put(Constants.FRAMEWORK_STORAGE, storage.toString());
         config.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(startLevel));
-        // jdk.jfr: events of Jdbi are classes of the JDK's flight recorder.
-        config.put(Constants.FRAMEWORK_BOOTDELEGATION, "jdk.jfr,jdk.jfr.*");
+        config.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, JrePackages.VERSIONED);
+        config.put(Constants.FRAMEWORK_BOOTDELEGATION, JrePackages.BOOT_DELEGATION);
         // A bundle that would not stop stays until the node restarts; its successor may have the same name and
         // version.
         config.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);
