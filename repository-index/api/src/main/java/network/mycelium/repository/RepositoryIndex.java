@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
 import org.osgi.resource.Capability;
 import org.osgi.resource.Requirement;
@@ -63,6 +64,21 @@ public interface RepositoryIndex {
         /// @param candidates the present ones first, then those of the indexes by descending version
         /// @return those that may be chosen, the preferred one first
         List<Capability> rank(Requirement requirement, List<Capability> candidates);
+
+        /// Whether a present resource is part of the node itself. The bundles of features prefer its packages.
+        ///
+        /// @since 1.7
+        default boolean isCore(Resource present) {
+            return false;
+        }
+
+        /// Whether a present resource stays only if the resolution needs it. The other present features are resolved
+        /// together with those of the request, as on Karaf.
+        ///
+        /// @since 1.7
+        default boolean isReplaceable(Resource present) {
+            return false;
+        }
     }
 
     /// A solution.
@@ -87,8 +103,24 @@ public interface RepositoryIndex {
     final class Unresolvable extends Exception {
         private static final long serialVersionUID = 1;
 
+        private final boolean abandoned;
+
         public Unresolvable(String message) {
+            this(message, false);
+        }
+
+        /// @param abandoned as [#isAbandoned]
+        /// @since 1.7
+        public Unresolvable(String message, boolean abandoned) {
             super(message);
+            this.abandoned = abandoned;
+        }
+
+        /// Whether the search reached its limit or was interrupted, so that a solution may exist.
+        ///
+        /// @since 1.7
+        public boolean isAbandoned() {
+            return abandoned;
         }
     }
 
@@ -132,7 +164,15 @@ public interface RepositoryIndex {
     /// Finds bundles that meet the requirements together with what they in turn require. Deterministic: the same
     /// indexes and request give the same answer. Present resources are preferred, then higher versions.
     /// A required service is met by a provider that shares the class of its interface with the consumer.
+    /// The search is limited in steps, not in time, and ends when the thread is interrupted.
     Resolution resolve(Request request) throws Unresolvable;
+
+    /// As [#resolve(Request)], and reports every few seconds how far a long search is.
+    ///
+    /// @since 1.7
+    default Resolution resolve(Request request, Consumer<String> progress) throws Unresolvable {
+        return resolve(request);
+    }
 
     /// Reads the capabilities and requirements of a bundle, which no index need list. Passed as present in a
     /// [Request], the result is installed only if the resolution needs it.

@@ -25,7 +25,13 @@ public interface SourceConverter {
     record Request(List<String> sources, List<Path> bundles, Set<String> features, Path workDirectory) {}
 
     /// @param warnings what was left out or could not be checked, each naming its source
-    record Result(List<BundleFile> bundles, List<String> warnings) {}
+    /// @param requested those of the bundles that the request names, as opposed to their dependencies; since 1.7
+    record Result(List<BundleFile> bundles, List<String> warnings, List<BundleFile> requested) {
+        /// A result that does not say which bundles were requested.
+        public Result(List<BundleFile> bundles, List<String> warnings) {
+            this(bundles, warnings, List.of());
+        }
+    }
 
     /// Converts all sources or none. The same sources give the same bytes.
     ///

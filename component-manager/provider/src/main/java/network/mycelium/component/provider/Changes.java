@@ -1,6 +1,7 @@
 package network.mycelium.component.provider;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +73,24 @@ final class Changes {
 
     /// Under the lock.
     Draft draft(Change change) throws ComponentException {
-        Draft draft = planner.draft(change, set, runtimes.holders());
-        policies.check(draft);
-        return draft;
+        return draft(change, Progress.NONE);
+    }
+
+    /// Under the lock.
+    ///
+    /// @param progress told how far a long resolution is, as are those who wait for the lock
+    Draft draft(Change change, Progress progress) throws ComponentException {
+        try {
+            Draft draft = planner.draft(change, set, runtimes.holders(), text -> {
+                System.getLogger(Changes.class.getName()).log(Level.INFO, "{0}: {1}", change.spec(), text);
+                current.report(change.spec(), text);
+                progress.report(text);
+            });
+            policies.check(draft);
+            return draft;
+        } finally {
+            current.end();
+        }
     }
 
     LoadPolicies policies() {

@@ -136,7 +136,7 @@ final class ComponentRecovery implements Supervisor.Ward {
         return component.bundles().stream()
                 .map(all::get)
                 .anyMatch(bundle ->
-                        bundle == null || (bundle.getState() != Bundle.ACTIVE && !InstalledBundles.isFragment(bundle)));
+                        bundle == null || (bundle.getState() != Bundle.ACTIVE && !installed.staysResolved(bundle)));
     }
 
     /// Whether any component waits for a download, and with it those that need its services.
@@ -231,8 +231,7 @@ final class ComponentRecovery implements Supervisor.Ward {
         Map<String, Bundle> all = installed.all();
         Set<Bundle> bundles = new HashSet<>();
         component.bundles().forEach(digest -> bundles.add(all.get(digest)));
-        boolean allActive =
-                bundles.stream().allMatch(b -> b.getState() == Bundle.ACTIVE || InstalledBundles.isFragment(b));
+        boolean allActive = bundles.stream().allMatch(b -> b.getState() == Bundle.ACTIVE || installed.staysResolved(b));
         var ready = new WorkDeadline(timeout);
         try {
             Bundle root = all.get(component.root());

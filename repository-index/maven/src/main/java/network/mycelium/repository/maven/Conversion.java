@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mycelium.files.Sha256;
@@ -18,14 +20,17 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.SourceConverter.BundleFile;
 import network.mycelium.repository.SourceConverter.Request;
+import network.mycelium.repository.SourceConverter.Result;
+import network.mycelium.repository.maven.bundle.BlueprintUrl;
 import network.mycelium.repository.maven.bundle.JarWrapper;
 import network.mycelium.repository.maven.bundle.Jars;
 import network.mycelium.repository.maven.bundle.PreparedBundle;
 import network.mycelium.repository.maven.bundle.SourceJar;
+import network.mycelium.repository.maven.bundle.WebBundleUrl;
 import network.mycelium.repository.maven.bundle.WrapUrl;
-import network.mycelium.repository.maven.feature.Feature;
-import network.mycelium.repository.maven.feature.FeatureBundle;
 import network.mycelium.repository.maven.feature.FeatureCatalog;
+import network.mycelium.repository.maven.feature.FeatureConversion;
+import network.mycelium.repository.maven.feature.Platform;
 import network.mycelium.repository.maven.resolver.Coordinates;
 import network.mycelium.repository.maven.resolver.MavenSession;
 import org.eclipse.aether.artifact.Artifact;
@@ -50,17 +55,25 @@ final class Conversion {
     private final FeatureCatalog catalog;
     /// By source, in the order in which they were found.
     private final Map<String, PreparedBundle> bundles = new LinkedHashMap<>();
-    /// The bundles of features, by location and features file; empty for those that are left out.
-    private final Map<List<String>, Optional<PreparedBundle>> members = new HashMap<>();
+    private final Set<String> bootBundles;
+    /// The sources that the request names, as the result spells them.
+    private final Set<String> named;
     private final List<BundleFile> result = new ArrayList<>();
 
-    Conversion(Request request, MavenSession maven, Consumer<String> warnings, Consumer<String> progress) {
+    Conversion(
+            Request request,
+            MavenSession maven,
+            Platform platform,
+            Consumer<String> warnings,
+            Consumer<String> progress) {
         this.progress = progress;
         this.request = request;
         this.maven = maven;
         this.warnings = warnings;
         this.files = new SourceFiles(maven, request.workDirectory(), progress);
-        this.catalog = new FeatureCatalog(files::fetch, warnings);
+        this.catalog = new FeatureCatalog(files::fetch, platform);
+        this.bootBundles = platform.bootBundles();
+        this.named = new HashSet<>(request.sources());
     }
 
     @FunctionalInterface
@@ -76,18 +89,25 @@ final class Conversion {
         try {
             step.run();
         } catch (IOException | IllegalArgumentException e) {
-            throw new RepositoryException(Kind.INVALID, "%s cannot be converted: %s.".formatted(source, e), e);
+            throw new RepositoryException(
+                    Kind.INVALID,
+                    "%s cannot be converted: %s."
+                            .formatted(
+                                    source,
+                                    e.getClass() == IOException.class || e instanceof IllegalArgumentException
+                                            ? e.getMessage()
+                                            : e),
+                    e);
         }
     }
 
-    List<BundleFile> run() throws RepositoryException {
+    Result run() throws RepositoryException {
         Map<String, SourceJar> jars = new LinkedHashMap<>();
         for (String source : request.sources()) {
             convert(source, () -> add(source, jars));
         }
-        for (Feature feature : catalog.select(request.features())) {
-            convert("The feature " + feature.id(), () -> addFeature(feature));
-        }
+        List<BundleFile> requested = new ArrayList<>(new FeatureConversion(catalog, new FeatureSources(), warnings)
+                .convert(catalog.select(request.features())));
         for (var jar : jars.entrySet()) {
             convert(jar.getKey(), () -> addFile(jar.getKey(), jar.getValue(), List.copyOf(jars.values())));
         }
@@ -95,15 +115,16 @@ final class Conversion {
                 && bundles.values().stream().noneMatch(PreparedBundle::isMediator)) {
             convert(SPI_FLY, () -> addWithDependencies(Coordinates.parse(SPI_FLY)));
         }
-        return result;
+        result.stream().filter(bundle -> named.contains(bundle.source())).forEach(requested::add);
+        return new Result(List.copyOf(result), List.of(), List.copyOf(requested));
     }
 
     /// @param jars receives jar files, which are wrapped last because they may use any other source
     private void add(String source, Map<String, SourceJar> jars) throws IOException, RepositoryException {
-        if (source.startsWith(WrapUrl.SCHEME)) {
+        if (source.startsWith(WrapUrl.SCHEME) || source.startsWith(BlueprintUrl.SCHEME) || WebBundleUrl.isOne(source)) {
             addSingle(source, "");
         } else if (Coordinates.isOne(source)
-                && !Coordinates.parse(source).artifact().getExtension().equals("xml")) {
+                && !Coordinates.parse(source).artifact().getExtension().matches("xml|json")) {
             addWithDependencies(Coordinates.parse(source));
         } else {
             Path file = files.fetch(source, "");
@@ -132,9 +153,11 @@ final class Conversion {
 
     private void addWithDependencies(Coordinates root) throws RepositoryException {
         if (!root.artifact().getExtension().matches("jar|pom")) {
-            throw SourceFiles.refused(root.toString(), "only the types jar, bundle, pom and xml are supported");
+            throw SourceFiles.refused(root.toString(), "only the types jar, bundle, pom, xml and json are supported");
         }
-        for (Artifact artifact : withDependencies(root)) {
+        List<Artifact> artifacts = withDependencies(root);
+        named.add(new Coordinates(artifacts.getFirst(), root.repository()).toString());
+        for (Artifact artifact : artifacts) {
             var coordinates = new Coordinates(artifact, root.repository());
             if (artifact.getExtension().equals("jar")) {
                 convert(coordinates.toString(), () -> addArtifact(coordinates));
@@ -161,7 +184,7 @@ final class Conversion {
             }
             headers = wrap(source, jar, dependencies, Map.of());
         }
-        keep(source, jar, headers, Optional.of(coordinates));
+        keep(source, "", jar, headers, Optional.of(coordinates));
     }
 
     private void addFile(String source, SourceJar jar, List<SourceJar> otherJars)
@@ -177,27 +200,34 @@ final class Conversion {
             }
             headers = wrap(source, jar, dependencies, Map.of());
         }
-        keep(source, jar, headers, Optional.empty());
+        keep(source, "", jar, headers, Optional.empty());
     }
 
-    /// One jar without its dependencies, as Karaf installs it.
+    /// One bundle without its dependencies, as Karaf installs it.
     ///
     /// @param referrer the features file that names it, or empty
-    private Optional<PreparedBundle> addSingle(String source, String referrer) throws IOException, RepositoryException {
-        WrapUrl wrap = source.startsWith(WrapUrl.SCHEME) ? WrapUrl.parse(source) : new WrapUrl(source, Map.of(), false);
-        Path file = files.fetch(wrap.location(), referrer);
-        Optional<Coordinates> coordinates = Optional.empty();
-        SourceJar jar;
-        if (Coordinates.isOne(wrap.location())) {
-            Coordinates named = Coordinates.parse(wrap.location());
-            coordinates = Optional.of(new Coordinates(maven.resolve(named), named.repository()));
-            jar = SourceJar.of(coordinates.get().artifact());
-        } else {
-            jar = SourceJar.of(file, fileName(wrap.location()));
+    private PreparedBundle addSingle(String source, String referrer) throws IOException, RepositoryException {
+        if (source.startsWith(BlueprintUrl.SCHEME)) {
+            String location = source.substring(BlueprintUrl.SCHEME.length()).strip();
+            Path file = files.fetch(location, referrer);
+            String name = Coordinates.isOne(location)
+                    ? mavenFileName(Coordinates.parse(location).artifact())
+                    : fileName(location);
+            SourceJar jar = BlueprintUrl.write(file, name, build(location), files.temporary());
+            return keep(source, referrer, jar, Jars.headers(jar.file()), Optional.empty());
         }
-        Map<String, String> headers = Jars.headers(file);
+        if (WebBundleUrl.isOne(source)) {
+            WebBundleUrl url = WebBundleUrl.parse(source);
+            SourceJar war = jar(url.location(), referrer);
+            progress.accept("wrapping " + source);
+            Map<String, String> headers = url.headers(war, problem -> warnings.accept(source + ": " + problem));
+            return keep(source, referrer, war, headers, resolved(url.location()));
+        }
+        WrapUrl wrap = source.startsWith(WrapUrl.SCHEME) ? WrapUrl.parse(source) : new WrapUrl(source, Map.of(), false);
+        SourceJar jar = jar(wrap.location(), referrer);
+        Map<String, String> headers = Jars.headers(jar.file());
         if (Jars.isBundle(headers) && !wrap.overwrite()) {
-            if (!wrap.instructions().isEmpty()) {
+            if (!wrap.instructions().isEmpty() && referrer.isEmpty()) {
                 warnings.accept("%s is a bundle, so its instructions are ignored. Add overwrite=merge to apply them."
                         .formatted(source));
             }
@@ -207,10 +237,31 @@ final class Conversion {
             String suffix = wrap.instructions().isEmpty()
                     ? ""
                     : "." + Sha256.of(instructions).substring(0, 8);
-            jar = new SourceJar(file, "wrap." + jar.name() + suffix, jar.version(), jar.build());
+            jar = new SourceJar(jar.file(), "wrap." + jar.name() + suffix, jar.version(), jar.build());
             headers = wrap(source, jar, List.of(), wrap.instructions());
         }
-        return keep(source, jar, headers, coordinates);
+        return keep(source, referrer, jar, headers, resolved(wrap.location()));
+    }
+
+    private static String mavenFileName(Artifact artifact) {
+        String classifier = artifact.getClassifier().isEmpty() ? "" : "." + artifact.getClassifier();
+        return "%s%s-%s.xml".formatted(artifact.getArtifactId(), classifier, artifact.getBaseVersion());
+    }
+
+    private SourceJar jar(String location, String referrer) throws IOException, RepositoryException {
+        Path file = files.fetch(location, referrer);
+        Optional<Coordinates> coordinates = resolved(location);
+        return coordinates.isPresent()
+                ? SourceJar.of(coordinates.get().artifact())
+                : SourceJar.of(file, fileName(location));
+    }
+
+    private Optional<Coordinates> resolved(String location) throws RepositoryException {
+        if (!Coordinates.isOne(location)) {
+            return Optional.empty();
+        }
+        Coordinates named = Coordinates.parse(location);
+        return Optional.of(new Coordinates(maven.resolve(named), named.repository()));
     }
 
     private Map<String, String> wrap(
@@ -220,43 +271,75 @@ final class Conversion {
         return JarWrapper.headers(jar, dependencies, instructions, problem -> warnings.accept(source + ": " + problem));
     }
 
-    /// @return empty if the bundle is left out
-    private Optional<PreparedBundle> keep(
-            String source, SourceJar jar, Map<String, String> headers, Optional<Coordinates> coordinates)
+    /// Adds a bundle to the result, unless the node has it.
+    ///
+    /// @param referrer the features file that names it, or empty
+    private PreparedBundle keep(
+            String source,
+            String referrer,
+            SourceJar jar,
+            Map<String, String> headers,
+            Optional<Coordinates> coordinates)
             throws IOException, RepositoryException {
         PreparedBundle bundle = PreparedBundle.of(jar, headers, files.temporary());
-        if (bundle.isProvidedByNode()) {
+        if (referrer.isEmpty() && bundle.isProvidedByNode()) {
             warnings.accept("%s is left out: the node's core provides it.".formatted(source));
-            return Optional.empty();
         }
-        if (result.stream().noneMatch(known -> known.file().equals(bundle.file()))) {
+        if (bundle.isProvidedByNode() || (!referrer.isEmpty() && bootBundles.contains(bundle.symbolicName()))) {
+            return bundle;
+        }
+        // Karaf too installs one bundle of a name and version, whatever its locations.
+        boolean isKnown = bundles.values().stream()
+                .anyMatch(known -> known.file().equals(bundle.file())
+                        || (!referrer.isEmpty()
+                                && known.symbolicName().equals(bundle.symbolicName())
+                                && known.version().equals(bundle.version())));
+        if (!isKnown) {
             boolean inPom = coordinates.isPresent() && !headers.containsKey(Constants.BUNDLE_LICENSE);
             result.add(new BundleFile(bundle.file(), source, inPom ? maven.license(coordinates.get()) : ""));
         }
         bundles.put(source, bundle);
-        return Optional.of(bundle);
+        return bundle;
     }
 
-    private void addFeature(Feature feature) throws IOException, RepositoryException {
-        FeatureCatalog.Expansion expansion = catalog.expand(feature);
-        List<PreparedBundle> required = new ArrayList<>();
-        for (FeatureCatalog.Member member : expansion.members()) {
-            List<String> key = List.of(member.location(), member.origin());
-            try {
-                if (!members.containsKey(key)) {
-                    convert(member.location(), () -> members.put(key, addSingle(member.location(), member.origin())));
-                }
-            } catch (RepositoryException e) {
-                throw new RepositoryException(e.kind(), "Feature %s: %s".formatted(feature.id(), e.getMessage()), e);
-            }
-            members.get(key).filter(_ -> member.required()).ifPresent(required::add);
+    /// The files of features.
+    private final class FeatureSources implements FeatureConversion.Sources {
+        /// By location and features file.
+        private final Map<List<String>, PreparedBundle> members = new HashMap<>();
+
+        @Override
+        public Path fetch(String location, String referrer) throws RepositoryException {
+            return files.fetch(location, referrer);
         }
-        String build = Coordinates.isOne(feature.origin())
-                ? SourceJar.of(maven.resolve(Coordinates.parse(feature.origin())))
-                        .build()
+
+        @Override
+        public PreparedBundle bundle(String location, String referrer) throws RepositoryException {
+            List<String> key = List.of(location, location.contains("mvn:") ? "" : referrer);
+            if (!members.containsKey(key)) {
+                convert(location, () -> members.put(key, addSingle(location, referrer)));
+            }
+            return members.get(key);
+        }
+
+        @Override
+        public String build(String origin) throws IOException, RepositoryException {
+            return Conversion.this.build(origin);
+        }
+
+        @Override
+        public Path temporary() throws IOException {
+            return files.temporary();
+        }
+
+        @Override
+        public void add(BundleFile generated) {
+            result.add(generated);
+        }
+    }
+
+    private String build(String location) throws IOException, RepositoryException {
+        return Coordinates.isOne(location)
+                ? SourceJar.of(maven.resolve(Coordinates.parse(location))).build()
                 : "";
-        Path file = files.temporary();
-        FeatureBundle.write(expansion, required, build, file);
-        result.add(new BundleFile(file, "the feature %s of %s".formatted(feature.id(), feature.origin()), ""));
     }
 }

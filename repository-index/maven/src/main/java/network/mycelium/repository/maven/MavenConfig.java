@@ -12,4 +12,8 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
             description =
                     "Absolute path of Maven's settings.xml; empty: .m2/settings.xml of the node's user, if it exists")
     String settings() default "";
+
+    @AttributeDefinition(
+            description = "Version of Karaf whose features files define what no source does; off: none are searched")
+    String karaf_version() default "4.4.8";
 }

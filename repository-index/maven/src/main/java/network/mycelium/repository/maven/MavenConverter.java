@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
@@ -17,7 +19,9 @@ import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.node.metrics.Metrics;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
+import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.SourceConverter;
+import network.mycelium.repository.maven.feature.Platform;
 import network.mycelium.repository.maven.resolver.Coordinates;
 import network.mycelium.repository.maven.resolver.MavenSession;
 import network.mycelium.repository.maven.resolver.MavenSettings;
@@ -25,6 +29,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Modified;
+import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 
 /// Converts sources with Maven Resolver and bndlib. Each command reads `settings.xml` again and has a session
@@ -44,15 +49,23 @@ public final class MavenConverter implements SourceConverter, HealthCheck, Metri
             metrics.counter("mycelium_maven_downloaded_bytes_total", "Bytes downloaded from Maven repositories.");
 
     private final Path home;
+    private final Function<List<String>, Platform> platform;
     private volatile String settingsFile;
+    private volatile List<String> featuresFiles = List.of();
 
     @Activate
-    public MavenConverter(BundleContext context, MavenConfig config) {
-        this(Path.of(context.getProperty("mycelium.home")), config.settings());
+    public MavenConverter(BundleContext context, MavenConfig config, @Reference RepositoryIndex index) {
+        this(
+                Path.of(context.getProperty("mycelium.home")),
+                config.settings(),
+                repositories -> Platform.of(index, repositories));
+        configure(config);
     }
 
     /// @param settingsFile empty for Maven's defaults
-    MavenConverter(Path home, String settingsFile) {
+    /// @param platform for the default features files
+    MavenConverter(Path home, String settingsFile, Function<List<String>, Platform> platform) {
+        this.platform = platform;
         this.home = home;
         this.settingsFile = settingsFile;
     }
@@ -60,6 +73,11 @@ public final class MavenConverter implements SourceConverter, HealthCheck, Metri
     @Modified
     void configure(MavenConfig config) {
         settingsFile = config.settings();
+        featuresFiles = Stream.of(config.karaf_version())
+                .filter(version -> !version.equals("off"))
+                .flatMap(version -> Stream.of("standard", "specs", "spring", "enterprise")
+                        .map(name -> "mvn:org.apache.karaf.features/%s/%s/xml/features".formatted(name, version)))
+                .toList();
     }
 
     MavenSettings settings() throws RepositoryException {
@@ -101,9 +119,10 @@ public final class MavenConverter implements SourceConverter, HealthCheck, Metri
         Set<String> warnings = new CopyOnWriteArraySet<>();
         String outcome = "failed";
         try (MavenSession session = session(warnings::add, progress)) {
-            List<BundleFile> bundles = new Conversion(request, session, warnings::add, progress).run();
+            Result result =
+                    new Conversion(request, session, platform.apply(featuresFiles), warnings::add, progress).run();
             outcome = "succeeded";
-            return new Result(List.copyOf(bundles), List.copyOf(warnings));
+            return new Result(result.bundles(), List.copyOf(warnings), result.requested());
         } finally {
             conversions.with(outcome).add();
         }

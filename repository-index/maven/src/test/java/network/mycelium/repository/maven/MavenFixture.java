@@ -23,6 +23,7 @@ import network.mycelium.repository.SourceConverter.BundleFile;
 import network.mycelium.repository.SourceConverter.Request;
 import network.mycelium.repository.SourceConverter.Result;
 import network.mycelium.repository.maven.bundle.Jars;
+import network.mycelium.repository.maven.feature.Platform;
 
 /// A Maven repository of the group `org.example` in a directory, and a converter whose settings name only that one.
 final class MavenFixture {
@@ -31,13 +32,14 @@ final class MavenFixture {
     final Path local;
     final MavenConverter converter;
     final List<String> progress = new CopyOnWriteArrayList<>();
+    Platform platform = new Platform(Set.of(), Set.of(), Set.of(), List.of(), List.of());
 
     MavenFixture(Path directory) throws IOException {
         this.directory = directory;
         this.remote = Files.createDirectories(directory.resolve("remote"));
         this.local = directory.resolve("local");
         this.converter =
-                new MavenConverter(directory, directory.resolve("settings.xml").toString());
+                new MavenConverter(directory, directory.resolve("settings.xml").toString(), _ -> platform);
         settings(remote.toUri().toString(), "");
     }
 

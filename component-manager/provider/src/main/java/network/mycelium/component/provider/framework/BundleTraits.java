@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import network.mycelium.repository.FeatureManifest;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.Constants;
 import org.osgi.framework.FrameworkUtil;
@@ -28,6 +29,16 @@ record BundleTraits(Bundle bundle) {
     /// conventions.
     boolean isForeign() {
         return capabilities("mycelium.component").isEmpty();
+    }
+
+    /// Whether some Karaf features list it, and all with `start="false"`.
+    boolean isListedAsStopped(List<BundleRevision> installed) {
+        String id = bundle.getSymbolicName() + " " + bundle.getVersion();
+        List<FeatureManifest.Member> listings = installed.stream()
+                .flatMap(feature -> FeatureManifest.members(feature).stream())
+                .filter(member -> member.id().equals(id))
+                .toList();
+        return !listings.isEmpty() && listings.stream().noneMatch(FeatureManifest.Member::start);
     }
 
     /// Whether it is of use without any DS component.
@@ -61,7 +72,9 @@ record BundleTraits(Bundle bundle) {
     /// The interfaces of its `osgi.service` capabilities that are not registered, except those of its DS components.
     Set<String> unregisteredServices(List<DsComponent> components) {
         Set<String> promised = new TreeSet<>();
-        for (BundleCapability capability : capabilities(SERVICE)) {
+        // A feature declares services on behalf of its bundles.
+        for (BundleCapability capability :
+                capabilities(FeatureManifest.FEATURE).isEmpty() ? capabilities(SERVICE) : List.<BundleCapability>of()) {
             switch (capability.getAttributes().get(Constants.OBJECTCLASS)) {
                 case Collection<?> names -> names.forEach(name -> promised.add(String.valueOf(name)));
                 case String name -> promised.add(name);

@@ -221,7 +221,7 @@ public final class InstalledBundles {
 
     /// @param report told what a slow start waits for
     public void start(Bundle bundle, Consumer<String> report) throws BundleException {
-        if (isFragment(bundle)) {
+        if (staysResolved(bundle)) {
             return;
         }
         try {
@@ -373,6 +373,12 @@ public final class InstalledBundles {
 
     public FrameworkWiring wiring() {
         return context.getBundle(Constants.SYSTEM_BUNDLE_ID).adapt(FrameworkWiring.class);
+    }
+
+    /// Whether a bundle is not to be started: a fragment, or one that features list only with `start="false"`.
+    public boolean staysResolved(Bundle bundle) {
+        return isFragment(bundle)
+                || (bundle.getState() == Bundle.RESOLVED && new BundleTraits(bundle).isListedAsStopped(present()));
     }
 
     public static boolean isFragment(Bundle bundle) {

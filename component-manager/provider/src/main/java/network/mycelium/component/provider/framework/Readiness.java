@@ -191,7 +191,7 @@ public final class Readiness {
             if (header != null
                     && !header.isBlank()
                     && !header.contains("*")
-                    && !InstalledBundles.isFragment(bundle)
+                    && !installed.staysResolved(bundle)
                     && !rules.worksInPart(bundle)
                     && rules.all().stream().noneMatch(one -> one.bundle().equals(bundle))) {
                 problems.add("%s has no valid DS component in %s; see `node log`".formatted(id(bundle), header));
@@ -343,7 +343,7 @@ public final class Readiness {
     }
 
     private String problem(Bundle bundle, DsRules rules) {
-        if (InstalledBundles.isFragment(bundle)) {
+        if (installed.staysResolved(bundle)) {
             return bundle.getState() == Bundle.RESOLVED ? "" : "is not attached to its host";
         }
         var traits = new BundleTraits(bundle);

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.component.provider.framework.Wires;
 import network.mycelium.component.provider.state.Link;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.RepositoryIndex;
 import org.osgi.framework.Version;
 import org.osgi.framework.namespace.PackageNamespace;
@@ -27,14 +28,23 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
     private final Goal goal;
     private final Renewal renewal;
     private final Set<Resource> flexible;
+    private final Set<Resource> adopting;
     private final Optional<Moves> moves;
     private final Set<String> installed = new HashSet<>();
     /// The bundles of a rollback: digests by name and version.
     private final Map<String, String> earlier = new HashMap<>();
 
     /// @param flexible the installed bundles that may take any provider; the others have only those meant for them
+    /// @param adopting the installed bundles whose optional imports may get a first provider
     /// @param moves empty until the root is chosen
-    CandidateRanking(Inventory now, Goal goal, Renewal renewal, Set<Resource> flexible, Optional<Moves> moves) {
+    CandidateRanking(
+            Inventory now,
+            Goal goal,
+            Renewal renewal,
+            Set<Resource> flexible,
+            Set<Resource> adopting,
+            Optional<Moves> moves) {
+        this.adopting = adopting;
         this.now = now;
         this.goal = goal;
         this.renewal = renewal;
@@ -54,6 +64,16 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
         // The resolver attaches the highest version of a fragment that it sees, whatever the order.
         Resource fragment = ranked.getFirst().getResource();
         return filter(ranked, c -> !Resources.isNewer(c.getResource(), fragment));
+    }
+
+    @Override
+    public boolean isCore(Resource present) {
+        return Resources.isCore(present);
+    }
+
+    @Override
+    public boolean isReplaceable(Resource present) {
+        return renewal.own().contains(present) || goal.cached().contains(present);
     }
 
     private List<Capability> ranked(Requirement requirement, List<Capability> candidates) {
@@ -106,7 +126,9 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
     private Comparator<Capability> rootOrder() {
         return first(c -> goal.isLoad() && isInstalled(c))
                 .thenComparingLong(c -> goal.isLibrary() ? -acceptance(c.getResource()) : 0)
-                .thenComparing(newest());
+                .thenComparing(newest())
+                // Earlier releases imported less of a feature, under another symbolic name.
+                .thenComparing(first(c -> FeatureManifest.isFeature(c.getResource())));
     }
 
     private long acceptance(Resource root) {
@@ -122,6 +144,8 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
                 .thenComparing(first(c -> c.getResource() == requirer && !Wires.isWired(requirement)))
                 .thenComparing(first(c -> !isLeaving(c.getResource())))
                 .thenComparing(first(c -> earlier.containsKey(Resources.id(c.getResource()))))
+                // A published library is preferred to its copy in Karaf's base.
+                .thenComparing(first(c -> !FeatureManifest.isBase(c.getResource())))
                 .thenComparing(first(c -> renewal.roots().contains(c.getResource())))
                 .thenComparing(first(c -> isInstalled(c) || isRenewal(requirement, c.getResource())))
                 .thenComparing(first(c -> c.getResource() == requirer))
@@ -178,10 +202,16 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
         Resource requirer = requirement.getResource();
         // Bundles that a rollback installs again give way only if the installed ones may.
         boolean strict = requirer instanceof BundleRevision ? !flexible.contains(requirer) : flexible.isEmpty();
+        // The bundles of an updated feature are wired to what its new version lists.
+        boolean follows = renewal.replacesFeature()
+                && renewal.own().contains(requirer)
+                && goal.earlier().isEmpty();
+        strict &= !follows;
         List<Capability> current = filter(all, c -> isLinked(links, Wires.key(c), c));
         if (current.isEmpty()) {
             current = filter(all, c -> c.getResource() == requirer || Resources.isCore(c.getResource()));
-            return strict || Wires.isOptional(requirement) ? current : concat(current, all);
+            boolean isFree = Wires.isOptional(requirement) ? follows || adopting.contains(requirer) : !strict;
+            return isFree ? concat(current, all) : current;
         }
         List<Resource> providers = current.stream().map(Capability::getResource).toList();
         List<Capability> moved = filter(

@@ -65,6 +65,18 @@ public final class DependencyGraph {
         }
     }
 
+    /// The same graph without some wires.
+    DependencyGraph without(Predicate<Wire> dropped) {
+        var graph = new DependencyGraph(List.of(), Map.of(), leaving, preferred);
+        graph.available.addAll(available);
+        wires.values().forEach(some -> some.stream().filter(dropped.negate()).forEach(graph::add));
+        return graph;
+    }
+
+    Set<Resource> available() {
+        return available;
+    }
+
     private void add(Wire wire) {
         if (Wires.isWired(wire.getRequirement())) {
             wires.computeIfAbsent(wire.getRequirement().getResource(), r -> new ArrayList<>())

@@ -12,7 +12,7 @@ import org.osgi.framework.wiring.BundleRevision;
 import org.osgi.resource.Resource;
 
 /// The installed bundles that must be rewired once the new root and its dependencies are chosen: the users of the
-/// replaced root or of a replaced singleton, and the bundles that share a service interface with the component.
+/// replaced root, singleton or bundle of a feature, and the bundles that share a service interface with the component.
 ///
 /// A bundle whose version ranges exclude the new provider stays. Then so do the providers of the same api, because
 /// services cannot cross class spaces.
@@ -43,8 +43,9 @@ final class Moves {
         provided.addAll(renewal.providedPackages());
         this.services = now.servicePackages();
         services.addAll(provided);
+        Set<String> dropped = renewal.replacesFeature() ? dropped() : Set.of();
         for (BundleRevision old : now.bundles()) {
-            Optional<Resource> next = goal.supersedes(root, old) ? Optional.of(root) : singleton(old);
+            Optional<Resource> next = goal.supersedes(root, old) ? Optional.of(root) : successor(old, dropped);
             if (next.isPresent()) {
                 leaving.add(old);
                 move(old, next.get(), now.users(old));
@@ -61,10 +62,21 @@ final class Moves {
         }
     }
 
-    private Optional<Resource> singleton(Resource old) {
+    /// The bundles that only the old version of a feature lists.
+    private Set<String> dropped() {
+        List<Resource> staying = new ArrayList<>(now.bundles());
+        staying.removeAll(own);
+        staying.addAll(chosen);
+        Set<String> dropped = FeatureClosures.members(own, _ -> true);
+        dropped.removeAll(FeatureClosures.members(staying, _ -> true));
+        return dropped;
+    }
+
+    private Optional<Resource> successor(Resource old, Set<String> dropped) {
         return chosen.stream()
                 .filter(next -> !(next instanceof BundleRevision) && Resources.haveOneName(next, old))
-                .filter(next -> Resources.isSingleton(next) && Resources.isSingleton(old))
+                .filter(next -> (Resources.isSingleton(next) && Resources.isSingleton(old))
+                        || (dropped.contains(Resources.id(old)) && !chosen.contains(old)))
                 .findFirst();
     }
 

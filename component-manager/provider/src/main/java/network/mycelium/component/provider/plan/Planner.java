@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import network.mycelium.component.Change;
 import network.mycelium.component.ComponentException;
@@ -49,7 +50,13 @@ public final class Planner {
 
     /// @param held names of components and their holders besides the wishes in the set
     public Draft draft(Change change, NodeSet set, Map<String, List<String>> held) throws ComponentException {
-        var planning = new Planning(change, spec(change), new Inventory(installed, withLeftovers(set)));
+        return draft(change, set, held, _ -> {});
+    }
+
+    /// @param progress told every few seconds how far a long search is
+    public Draft draft(Change change, NodeSet set, Map<String, List<String>> held, Consumer<String> progress)
+            throws ComponentException {
+        var planning = new Planning(change, spec(change), new Inventory(installed, withLeftovers(set)), progress);
         return switch (change.kind()) {
             case LOAD -> planning.load();
             case UNLOAD -> planning.unload(held);
@@ -96,10 +103,12 @@ public final class Planner {
         private final Inventory now;
         private final NodeSet set;
         private final Drafts drafts;
+        private final Consumer<String> progress;
         /// What failed too often here and must not be chosen: force lets in what is asked for by its name.
         private final Map<String, Rejected> rejected;
 
-        Planning(Change change, ComponentSpec spec, Inventory now) {
+        Planning(Change change, ComponentSpec spec, Inventory now, Consumer<String> progress) {
+            this.progress = progress;
             this.change = change;
             this.spec = spec;
             this.now = now;
@@ -311,8 +320,11 @@ public final class Planner {
 
         private Draft solve(ComponentSpec wanted, Goal goal) throws ComponentException {
             try {
-                return drafts.install(goal, new Solver(index, now, goal).solve());
+                return drafts.install(goal, new Solver(index, now, goal, progress).solve());
             } catch (Unresolvable e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new ComponentException(Kind.UNAVAILABLE, "Cancelled; nothing was changed.", e);
+                }
                 for (Rejected one : rejected.values()) {
                     if (one.matches(wanted)) {
                         throw new ComponentException(Kind.REJECTED, explain(one) + ".", e);

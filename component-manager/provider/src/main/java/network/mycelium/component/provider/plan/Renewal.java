@@ -1,5 +1,6 @@
 package network.mycelium.component.provider.plan;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import network.mycelium.component.provider.framework.Wires;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
+import network.mycelium.repository.FeatureManifest;
 import org.osgi.framework.wiring.BundleRevision;
 import org.osgi.resource.Resource;
 
@@ -23,6 +25,7 @@ final class Renewal {
     private final Set<Resource> own = new HashSet<>();
     private final Set<Resource> apis = new HashSet<>();
     private final Set<Resource> outdated = new HashSet<>();
+    private final boolean replacesFeature;
 
     Renewal(Inventory now, Goal goal) {
         Map<String, ComponentRecord> others = new HashMap<>(now.set().components());
@@ -32,8 +35,19 @@ final class Renewal {
                 ? Set.copyOf(goal.outgoing())
                 : now.roots(goal.replaced().stream().toList());
         Set<Resource> closure = now.graph().closure(old, resource -> !Resources.isCore(resource));
+        Set<Resource> kept = now.graph().closure(roots, resource -> !old.contains(resource));
+        this.replacesFeature = !goal.isLibrary() && old.stream().anyMatch(FeatureManifest::isFeature);
+        if (replacesFeature) {
+            List<Resource> before = new ArrayList<>(roots);
+            before.addAll(old);
+            var closures = new FeatureClosures(now.graph(), before);
+            old.forEach(root -> closure.addAll(closures.of(root)));
+            closure.removeIf(Resources::isCore);
+            // An optional import of another feature does not keep a bundle at its version.
+            kept = new FeatureClosures(new FeatureClosures(now.graph(), roots).withoutLeftovers(), roots).all();
+        }
         own.addAll(closure);
-        own.removeAll(now.graph().closure(roots, resource -> !old.contains(resource)));
+        own.removeAll(kept);
         if (goal.earlier().isPresent()) {
             return;
         }
@@ -41,7 +55,8 @@ final class Renewal {
         Set<String> provided = providedPackages();
         for (BundleRevision bundle : now.bundles()) {
             if (roots.contains(bundle)
-                    || !bundle.getCapabilities(Resources.COMPONENT).isEmpty()
+                    || (!bundle.getCapabilities(Resources.COMPONENT).isEmpty()
+                            && !(own.contains(bundle) && FeatureManifest.isFeature(bundle)))
                     || Wires.isExtension(bundle)) {
                 continue;
             }
@@ -64,6 +79,11 @@ final class Renewal {
     /// The bundles that only the updated component uses, with its root.
     Set<Resource> own() {
         return own;
+    }
+
+    /// Whether the updated component is a Karaf feature. Its new version lists its bundles, whatever ran before.
+    boolean replacesFeature() {
+        return replacesFeature;
     }
 
     /// The shared apis that come along with their provider.

@@ -1,5 +1,6 @@
 package network.mycelium.component.provider.plan;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -45,17 +46,34 @@ record Solution(Inventory now, DependencyGraph graph, Map<Resource, BundleRef> o
     }
 
     List<String> closure(Resource root) {
-        return graph.closure(root).stream()
-                .flatMap(bundle -> digest(bundle).stream())
-                .toList();
+        return digests(graph.closure(root));
+    }
+
+    private List<String> digests(Collection<Resource> bundles) {
+        return bundles.stream().flatMap(bundle -> digest(bundle).stream()).toList();
+    }
+
+    private FeatureClosures closures(Collection<ComponentRecord> components) {
+        return new FeatureClosures(
+                graph,
+                components.stream()
+                        .filter(component -> !component.quarantined())
+                        .flatMap(component -> bundle(component.root()).stream())
+                        .toList());
     }
 
     /// The set in which these components run, each with the bundles that it needs.
     ///
     /// @param base has what the new set keeps for rollbacks
     NodeSet set(NodeSet base, Map<String, ComponentRecord> components) {
+        var tidy = new Solution(now, closures(components.values()).withoutLeftovers(), offered);
+        return tidy.exactSet(base, components);
+    }
+
+    private NodeSet exactSet(NodeSet base, Map<String, ComponentRecord> components) {
+        FeatureClosures closures = closures(components.values());
         Map<String, ComponentRecord> all = new HashMap<>(components);
-        all.replaceAll((key, component) -> component.quarantined() ? component : component.withBundles(of(component)));
+        all.replaceAll((key, one) -> one.quarantined() ? one : one.withBundles(of(one, closures)));
         Map<String, Set<Link>> links = new HashMap<>();
         all.values().stream()
                 .flatMap(component -> component.bundles().stream())
@@ -70,7 +88,7 @@ record Solution(Inventory now, DependencyGraph graph, Map<Resource, BundleRef> o
         return base.withLinks(links).next(all, known);
     }
 
-    private List<String> of(ComponentRecord component) {
+    private List<String> of(ComponentRecord component, FeatureClosures closures) {
         Set<String> bundles = new LinkedHashSet<>();
         boolean isComplete = component.bundles().stream()
                 .allMatch(d -> now.bundle(d).isPresent()
@@ -81,7 +99,7 @@ record Solution(Inventory now, DependencyGraph graph, Map<Resource, BundleRef> o
             // The wires do not show what it needs, so it needs what it did.
             bundles.addAll(component.bundles());
         }
-        bundle(component.root()).ifPresent(root -> bundles.addAll(closure(root)));
+        bundle(component.root()).ifPresent(root -> bundles.addAll(digests(closures.of(root))));
         return List.copyOf(bundles);
     }
 

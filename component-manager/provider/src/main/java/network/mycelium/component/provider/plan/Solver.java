@@ -10,13 +10,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Wires;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.RepositoryIndex.Ranking;
 import network.mycelium.repository.RepositoryIndex.Resolution;
 import network.mycelium.repository.RepositoryIndex.Unresolvable;
+import org.osgi.framework.Filter;
+import org.osgi.framework.namespace.PackageNamespace;
+import org.osgi.framework.wiring.BundleRevision;
 import org.osgi.resource.Capability;
+import org.osgi.resource.Requirement;
 import org.osgi.resource.Resource;
 import org.osgi.resource.Wire;
 import org.osgi.resource.Wiring;
@@ -27,6 +33,8 @@ import org.osgi.resource.Wiring;
 /// keep their wires. Only if that has no solution may the resolver rewire any bundle of a component.
 final class Solver {
     private static final Logger LOG = System.getLogger(Solver.class.getName());
+    /// How many searches of one change may reach the resolver's limit.
+    private static final int MAX_ABANDONED = 2;
 
     /// @param leaving the bundles that were to be replaced
     /// @param moving the bundles that were to be rewired
@@ -40,7 +48,14 @@ final class Solver {
     /// The installed bundles that the resolver takes as unresolved. They restart only if their wires change.
     private final Set<Resource> open = new LinkedHashSet<>();
 
-    Solver(RepositoryIndex index, Inventory now, Goal goal) {
+    /// The installed bundles of features whose optional imports the new bundles meet.
+    private final Set<Resource> adopting = new HashSet<>();
+    private final Consumer<String> progress;
+    private Optional<Unresolvable> abandoned = Optional.empty();
+    private int abandonments;
+
+    Solver(RepositoryIndex index, Inventory now, Goal goal, Consumer<String> progress) {
+        this.progress = progress;
         this.index = index;
         this.now = now;
         this.goal = goal;
@@ -48,6 +63,38 @@ final class Solver {
     }
 
     Result solve() throws Unresolvable {
+        Result result = search();
+        if (!FeatureManifest.isFeature(result.root()) || !adopting.addAll(adopters(result.solution()))) {
+            return result;
+        }
+        // As Karaf refreshes them: CXF, for one, supports Blueprint only if it was resolved with it.
+        open(adopting);
+        return attempt(Set.of()).orElse(result);
+    }
+
+    private List<BundleRevision> adopters(Solution solution) {
+        Set<String> listed = FeatureClosures.members(now.bundles(), _ -> true);
+        return now.bundles().stream()
+                .filter(bundle ->
+                        listed.contains(Resources.id(bundle)) && !renewal.own().contains(bundle))
+                .filter(bundle -> bundle.getRequirements(PackageNamespace.PACKAGE_NAMESPACE).stream()
+                        .filter(Wires::isOptional)
+                        .filter(optional -> !isMet(optional, solution.graph()))
+                        .anyMatch(optional -> solution.offered().keySet().stream()
+                                .anyMatch(added ->
+                                        !Resources.matching(optional, added).isEmpty())))
+                .toList();
+    }
+
+    private static boolean isMet(Requirement optional, DependencyGraph graph) {
+        Resource bundle = optional.getResource();
+        Filter filter = Resources.filter(optional);
+        return !Resources.matching(optional, bundle).isEmpty()
+                || graph.wires(bundle).stream()
+                        .anyMatch(wire -> filter.matches(wire.getCapability().getAttributes()));
+    }
+
+    private Result search() throws Unresolvable {
         open(renewal.own());
         open(goal.outgoing());
         renewal.apis().forEach(api -> open(now.users(api)));
@@ -102,7 +149,8 @@ final class Solver {
     private Result solve(Set<Resource> flexible) throws Unresolvable {
         while (true) {
             Resolution alone = resolve(
-                    List.of(goal.requirement()), new CandidateRanking(now, goal, renewal, flexible, Optional.empty()));
+                    List.of(goal.requirement()),
+                    new CandidateRanking(now, goal, renewal, flexible, adopting, Optional.empty()));
             Resource root = alone.roots().getFirst();
             Set<Resource> leaving = new HashSet<>(goal.outgoing());
             leaving.removeIf(old -> !goal.supersedes(root, old));
@@ -118,7 +166,7 @@ final class Solver {
     }
 
     private Result withDependents(Resource root, Moves moves, Set<Resource> flexible) throws Unresolvable {
-        var ranking = new CandidateRanking(now, goal, renewal, flexible, Optional.of(moves));
+        var ranking = new CandidateRanking(now, goal, renewal, flexible, adopting, Optional.of(moves));
         Set<Resource> required = new LinkedHashSet<>(renewal.roots());
         required.removeIf(bundle -> !open.contains(bundle) || !Resources.isResolved(bundle));
         while (true) {
@@ -131,7 +179,9 @@ final class Solver {
             if (!goal.isLibrary()) {
                 roots.add(chosen);
             }
-            Set<Resource> running = solution.graph().closure(roots, bundle -> !Resources.isCore(bundle));
+            Set<Resource> running =
+                    new FeatureClosures(new FeatureClosures(solution.graph(), roots).withoutLeftovers(), roots).all();
+            running.removeIf(Resources::isCore);
             // Bundles that stay for a consumer which the resolver did not see.
             List<Resource> overlooked = running.stream()
                     .filter(bundle -> open.contains(bundle) && Resources.isResolved(bundle))
@@ -191,32 +241,54 @@ final class Solver {
 
     /// A fragment attaches only to an unresolved host, so the hosts that it asks for are opened on the way.
     private Resolution resolve(List<String> requirements, Ranking ranking) throws Unresolvable {
+        if (abandoned.isPresent()) {
+            throw abandoned.get();
+        }
         Set<String> avoid = new HashSet<>(goal.avoid());
         avoid.addAll(now.digests());
         List<Resource> present = new ArrayList<>(now.present());
         present.addAll(goal.cached());
         while (true) {
             Set<Resource> hosts = new HashSet<>();
-            Ranking watched = (requirement, candidates) -> {
-                List<Capability> ranked = ranking.rank(requirement, candidates);
-                if (Wires.isHost(requirement)) {
-                    ranked.forEach(host -> hosts.add(host.getResource()));
-                }
-                return ranked;
-            };
+            var watched = new HostWatcher(ranking, hosts);
             Map<Resource, Wiring> wirings = InstalledBundles.wirings(now.present());
             wirings.keySet().removeAll(open);
             try {
-                Resolution resolution =
-                        index.resolve(new RepositoryIndex.Request(requirements, present, wirings, avoid, watched));
+                Resolution resolution = index.resolve(
+                        new RepositoryIndex.Request(requirements, present, wirings, avoid, watched), progress);
                 if (!open(hosts)) {
                     return resolution;
                 }
             } catch (Unresolvable e) {
-                if (!open(hosts)) {
+                if (e.isAbandoned() && ++abandonments == MAX_ABANDONED) {
+                    abandoned = Optional.of(e);
+                }
+                if (e.isAbandoned() || !open(hosts)) {
                     throw e;
                 }
             }
+        }
+    }
+
+    /// Collects the hosts that fragments ask for.
+    private record HostWatcher(Ranking ranking, Set<Resource> hosts) implements Ranking {
+        @Override
+        public List<Capability> rank(Requirement requirement, List<Capability> candidates) {
+            List<Capability> ranked = ranking.rank(requirement, candidates);
+            if (Wires.isHost(requirement)) {
+                ranked.forEach(host -> hosts.add(host.getResource()));
+            }
+            return ranked;
+        }
+
+        @Override
+        public boolean isCore(Resource present) {
+            return ranking.isCore(present);
+        }
+
+        @Override
+        public boolean isReplaceable(Resource present) {
+            return ranking.isReplaceable(present);
         }
     }
 

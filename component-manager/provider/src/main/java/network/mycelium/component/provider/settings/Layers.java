@@ -32,6 +32,9 @@ final class Layers implements ConfigurationPlugin, SynchronousConfigurationListe
     /// Stands in configurations that are there for directed settings only.
     private static final String MARK = ".mycelium.directed";
 
+    /// After the defaults of a Karaf feature are taken out, and before they are filled in again.
+    private static final int RANKING = 100;
+
     private final ConfigurationAdmin configurations;
     private final ServiceRegistration<?> registration;
     private final Object lock = new Object();
@@ -43,7 +46,7 @@ final class Layers implements ConfigurationPlugin, SynchronousConfigurationListe
         this.registration = context.registerService(
                 new String[] {ConfigurationPlugin.class.getName(), SynchronousConfigurationListener.class.getName()},
                 this,
-                null);
+                new Hashtable<>(Map.of(ConfigurationPlugin.CM_RANKING, RANKING)));
     }
 
     /// What is directed from now on, in place of what was before.

@@ -54,7 +54,7 @@ public record SourceJar(Path file, String name, String version, String build) {
     ///
     /// @param fileName such as `jtds-1.3.1.jar`
     public static SourceJar of(Path file, String fileName) throws IOException {
-        String stem = fileName.replaceFirst("(?i)\\.jar$", "");
+        String stem = fileName.replaceFirst("(?i)\\.[jw]ar$", "");
         Matcher parts = FILE_NAME.matcher(stem);
         Map<String, String> headers = Jars.headers(file);
         String name = headers.getOrDefault("Automatic-Module-Name", parts.matches() ? parts.group(1) : stem);

@@ -1,103 +1,134 @@
 package network.mycelium.repository.maven.feature;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.stream.Collectors;
-import network.mycelium.files.Sha256;
+import java.util.Set;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.maven.bundle.Jars;
 import network.mycelium.repository.maven.bundle.PreparedBundle;
 import network.mycelium.repository.maven.bundle.SourceJar;
-import network.mycelium.repository.maven.feature.activator.FeatureActivator;
 import org.osgi.framework.Constants;
 
-/// Writes the root bundle that makes a feature a component. It requires the feature's bundles at their exact versions
-/// and carries its configuration, so nodes need no features file and no Maven.
-public final class FeatureBundle {
-    private FeatureBundle() {}
+/// Builds the bundle that stands for a feature or for one of its conditionals, so that nodes need no features file and
+/// no
+/// Maven. See [FeatureManifest].
+final class FeatureBundle {
+    /// Earlier releases wrote other content under the prefix `feature.`, and a published version never changes.
+    static final String PREFIX = "karaf.feature.";
 
-    /// @param required the bundles that are always installed with it
-    /// @param build of the features file if that is a SNAPSHOT, else empty
-    public static void write(FeatureCatalog.Expansion expansion, List<PreparedBundle> required, String build, Path to)
-            throws IOException {
-        Feature feature = expansion.feature();
-        String name = SourceJar.symbolicName(feature.name());
-        List<PreparedBundle> members = required.stream()
-                .sorted(Comparator.comparing(PreparedBundle::symbolicName).thenComparing(PreparedBundle::version))
-                .toList();
-        Map<String, String> headers = new HashMap<>();
-        Map<String, byte[]> files = new HashMap<>();
-        String requirements = members.stream()
-                .map(b -> "osgi.identity;filter:=\"(&(osgi.identity=%s)(version>=%s)(version<=%2$s))\""
-                        .formatted(b.symbolicName(), b.version()))
-                .distinct()
-                .collect(Collectors.joining(","));
-        if (!requirements.isEmpty()) {
-            headers.put(Constants.REQUIRE_CAPABILITY, requirements);
+    private final Feature feature;
+    private final String name;
+    private final boolean isComponent;
+    private final Set<String> capabilities = new LinkedHashSet<>();
+    private final Set<String> requirements = new LinkedHashSet<>();
+    private final List<String> parts = new ArrayList<>();
+    private final List<String> builds = new ArrayList<>();
+
+    private FeatureBundle(Feature feature, String name, String namespace) {
+        this.feature = feature;
+        this.name = name;
+        this.isComponent = namespace.equals(FeatureManifest.FEATURE);
+        capabilities.add(
+                "%s;%1$s=\"%s\";version:Version=\"%s\"".formatted(namespace, feature.name(), feature.version()));
+    }
+
+    static FeatureBundle of(Feature feature) {
+        var bundle =
+                new FeatureBundle(feature, PREFIX + SourceJar.symbolicName(feature.name()), FeatureManifest.FEATURE);
+        bundle.require(Clauses.base(FeatureManifest.BOOT_FEATURE, "framework"));
+        return bundle;
+    }
+
+    /// @param number its position among the feature's conditionals, from 1
+    static FeatureBundle ofConditional(Feature feature, int number) {
+        String name = "karaf.conditional.%s.%d".formatted(SourceJar.symbolicName(feature.name()), number);
+        return new FeatureBundle(feature, name, FeatureManifest.CONDITIONAL);
+    }
+
+    void provide(String clause) {
+        capabilities.add(clause);
+    }
+
+    void require(String clause) {
+        requirements.add(clause);
+    }
+
+    /// @param part in words, for the component's page
+    void require(String clause, String part) {
+        require(clause);
+        parts.add(part);
+    }
+
+    void list(PreparedBundle bundle, Feature.Bundle listed) {
+        provide("%s;%1$s=\"%s\";version:Version=\"%s\";start-level:Long=%d%s%s"
+                .formatted(
+                        FeatureManifest.MEMBER,
+                        bundle.symbolicName(),
+                        bundle.version(),
+                        listed.startLevel(),
+                        listed.dependency() ? ";dependency=true" : "",
+                        listed.start() ? "" : ";start=false"));
+        if (!listed.dependency()) {
+            require(Clauses.bundle(bundle.symbolicName(), bundle.version().toString()));
         }
-        String configuration = properties(expansion.configurations());
-        if (!configuration.isEmpty()) {
-            headers.put(Constants.BUNDLE_ACTIVATOR, FeatureActivator.class.getName());
-            headers.put(
-                    Constants.IMPORT_PACKAGE,
-                    "org.osgi.framework;version=\"[1.9,2)\",org.osgi.service.cm;version=\"[1.6,2)\"");
-            files.put(FeatureActivator.FILE, configuration.getBytes(StandardCharsets.UTF_8));
-            String activator = FeatureActivator.class.getName().replace('.', '/') + ".class";
-            try (InputStream in = FeatureActivator.class.getResourceAsStream("/" + activator)) {
-                files.put(activator, in.readAllBytes());
-            }
+        parts.add("the bundle %s %s%s"
+                .formatted(bundle.symbolicName(), bundle.version(), listed.dependency() ? ", if needed" : ""));
+        include(bundle.build());
+    }
+
+    /// @param build of a SNAPSHOT that it depends on; empty for a release
+    void include(String build) {
+        if (!build.isEmpty()) {
+            builds.add(build);
         }
-        String newest = members.stream().map(PreparedBundle::build).reduce(build, (a, b) -> a.compareTo(b) < 0 ? b : a);
+    }
+
+    /// Empty unless it depends on a SNAPSHOT. Then each build gives it a new version.
+    String build() {
+        return builds.stream()
+                .max(String::compareTo)
+                .map(newest -> newest.replaceFirst("^([^-]*-[^-]*-[^-]*).*", "$1") + "-"
+                        + ConfigBundle.digest(
+                                List.of(builds, capabilities, requirements).toString()))
+                .orElse("");
+    }
+
+    void write(Path to) throws IOException {
         String version = feature.version().toString();
-        if (!newest.isEmpty()) {
-            String content = Sha256.of((requirements + configuration).getBytes(StandardCharsets.UTF_8));
-            version = PreparedBundle.withBuild(version, newest + "-" + content.substring(0, 8));
+        if (!builds.isEmpty()) {
+            version = PreparedBundle.withBuild(version, build());
         }
-        headers.put(Constants.BUNDLE_MANIFESTVERSION, "2");
-        // Two versions side by side would both set the configuration.
-        headers.put(
-                Constants.BUNDLE_SYMBOLICNAME, "feature." + name + (configuration.isEmpty() ? "" : ";singleton:=true"));
-        headers.put(Constants.BUNDLE_VERSION, version);
-        headers.put(
-                Constants.PROVIDE_CAPABILITY,
-                "mycelium.component;mycelium.component=\"%s\";version:Version=\"%s\"".formatted(name, version));
-        files.put("OSGI-INF/README.md", page(expansion, members).getBytes(StandardCharsets.UTF_8));
-        Jars.write(headers, files, to);
-    }
-
-    /// Sorted lines `PID/KEY=VALUE`, without the date that [Properties#store] writes. `PID/` alone stands for a
-    /// configuration without values.
-    private static String properties(Map<String, Map<String, String>> configurations) throws IOException {
-        var properties = new Properties();
-        configurations.forEach((pid, values) -> {
-            properties.setProperty(pid + "/", "");
-            values.forEach((key, value) -> properties.setProperty(pid + "/" + key, value));
-        });
-        var text = new StringWriter();
-        properties.store(text, null);
-        return text.toString()
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .sorted()
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
-    }
-
-    private static String page(FeatureCatalog.Expansion expansion, List<PreparedBundle> members) {
-        var page = new StringBuilder("# %s\n\n%s\n\nA Karaf feature with:\n\n"
-                .formatted(expansion.feature().name(), expansion.feature().description()));
-        members.stream()
-                .map(bundle -> "- the bundle %s %s\n".formatted(bundle.symbolicName(), bundle.version()))
-                .distinct()
-                .forEach(page::append);
-        expansion.configurations().keySet().forEach(pid -> page.append("- the configuration %s\n".formatted(pid)));
-        return page.toString();
+        List<String> provided = new ArrayList<>(capabilities);
+        Map<String, byte[]> files = new HashMap<>();
+        if (isComponent) {
+            provided.add("mycelium.component;mycelium.component=\"%s\";version:Version=\"%s\""
+                    .formatted(name.substring(PREFIX.length()), version));
+            var page = new StringBuilder(
+                    "# %s\n\n%s\n\nA Karaf feature with:\n\n".formatted(feature.name(), feature.description()));
+            parts.stream()
+                    .distinct()
+                    .forEach(part -> page.append("- ").append(part).append('\n'));
+            files.put("OSGI-INF/README.md", page.toString().getBytes(StandardCharsets.UTF_8));
+        }
+        Jars.write(
+                Map.of(
+                        Constants.BUNDLE_MANIFESTVERSION,
+                        "2",
+                        Constants.BUNDLE_SYMBOLICNAME,
+                        name,
+                        Constants.BUNDLE_VERSION,
+                        version,
+                        Constants.PROVIDE_CAPABILITY,
+                        String.join(",", provided),
+                        Constants.REQUIRE_CAPABILITY,
+                        String.join(",", requirements)),
+                files,
+                to);
     }
 }

@@ -4,184 +4,136 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
-import network.mycelium.repository.maven.feature.Feature.Conditional;
-import network.mycelium.repository.maven.feature.Feature.Content;
+import network.mycelium.repository.maven.feature.Feature.Position;
 import network.mycelium.repository.maven.feature.Feature.Reference;
-import org.osgi.framework.VersionRange;
+import network.mycelium.repository.maven.feature.FeaturesFile.Link;
 
 /// The features of some features files. The files that they refer to are read only when a feature is missing, because
 /// real ones lead to hundreds of features that nobody asked for.
 public final class FeatureCatalog {
-    /// Karaf features whose work the node's core does, or this component.
-    private static final Set<String> BUILT_IN = Set.of("scr", "wrap");
-
-    /// Gets a features file onto the disk.
+    /// Gets a file onto the disk.
     @FunctionalInterface
     public interface Fetcher {
-        /// @param referrer the file that names the location, or empty
+        /// @param referrer the features file that names the location, or empty
         Path fetch(String location, String referrer) throws RepositoryException;
     }
 
-    /// A bundle of a feature or of one that is nested in it.
-    ///
-    /// @param origin the features file that names it
-    public record Member(String location, String origin, boolean required) {}
-
-    /// A feature together with all that are nested in it.
-    public record Expansion(Feature feature, List<Member> members, Map<String, Map<String, String>> configurations) {}
-
-    private record Link(String location, String referrer) {}
-
     private final Fetcher fetcher;
-    private final Consumer<String> warnings;
+    private final Platform platform;
     private final List<Feature> named = new ArrayList<>();
     private final List<Feature> known = new ArrayList<>();
     private final Queue<Link> unread = new ArrayDeque<>();
-    private final Set<Path> read = new HashSet<>();
+    private final Queue<Link> defaults = new ArrayDeque<>();
+    private final Map<Path, FeaturesFile> read = new HashMap<>();
     private final Set<String> linked = new HashSet<>();
+    /// Why linked files could not be read. That matters only if a feature is missing.
+    private final List<String> failures = new ArrayList<>();
 
-    public FeatureCatalog(Fetcher fetcher, Consumer<String> warnings) {
+    public FeatureCatalog(Fetcher fetcher, Platform platform) {
         this.fetcher = fetcher;
-        this.warnings = warnings;
+        this.platform = platform;
+        platform.repositories().forEach(location -> defaults.add(new Link(location, new Position("", 0))));
+    }
+
+    Platform platform() {
+        return platform;
     }
 
     /// Adds a file that the operator named.
     public void add(Path file, String origin) throws RepositoryException {
-        named.addAll(read(file, origin));
+        named.addAll(read(file, origin).features());
     }
 
-    private List<Feature> read(Path path, String origin) throws RepositoryException {
-        if (!read.add(path.normalize())) {
-            return List.of();
+    private FeaturesFile read(Path path, String origin) throws RepositoryException {
+        FeaturesFile file = read.get(path.normalize());
+        if (file == null) {
+            file = FeaturesFile.read(path, origin);
+            read.put(path.normalize(), file);
+            file.repositories().stream()
+                    .filter(link -> linked.add(link.location()))
+                    .forEach(unread::add);
+            known.addAll(file.features());
         }
-        FeaturesFile file = FeaturesFile.read(path, origin);
-        file.unsupported().forEach(what -> warnings.accept("%s: %s is not supported.".formatted(origin, what)));
-        file.repositories().stream().filter(linked::add).forEach(location -> unread.add(new Link(location, origin)));
-        known.addAll(file.features());
-        return file.features();
+        return file;
     }
 
-    /// @param names empty for all features of the files that the operator named
+    /// @param names each `NAME` or `NAME/VERSION`; empty for all features of the files that the operator named
     public List<Feature> select(Set<String> names) throws RepositoryException {
         if (names.isEmpty()) {
             return List.copyOf(named);
         }
         List<Feature> selected = new ArrayList<>();
         for (String name : names.stream().sorted().toList()) {
-            selected.add(find(new Reference(name, new VersionRange("0"), false))
+            String[] parts = name.split("/", 2);
+            var reference = new Reference(
+                    parts[0], FeaturesFile.range(parts.length > 1 ? parts[1] : ""), false, false, new Position("", 0));
+            Optional<Feature> found = find(reference, false);
+            selected.add((found.isPresent() ? found : find(reference, true))
                     .orElseThrow(() -> new RepositoryException(
                             Kind.NOT_FOUND,
-                            "No features file among the sources defines the feature %s. `maven features SOURCE` lists them."
-                                    .formatted(name))));
+                            "No features file among the sources defines the feature %s%s. `maven features SOURCE` lists them."
+                                    .formatted(name, remarks(reference)))));
         }
         return selected;
     }
 
-    private Optional<Feature> find(Reference reference) throws RepositoryException {
+    /// Whether a name means a boot feature that Karaf's base stands in for, and not a user's own feature.
+    boolean isBoot(String name) {
+        return platform.bootFeatures().contains(name)
+                && known.stream().noneMatch(feature -> feature.name().equals(name) && !feature.isKarafs());
+    }
+
+    /// The highest version in the first files that have one.
+    ///
+    /// @param inDefaults whether to search Karaf's own features files too
+    Optional<Feature> find(Reference reference, boolean inDefaults) throws RepositoryException {
         while (true) {
             Optional<Feature> found = known.stream()
                     .filter(f -> f.name().equals(reference.name())
                             && reference.versions().includes(f.version()))
                     .max(Comparator.comparing(Feature::version));
-            if (found.isPresent() || unread.isEmpty()) {
+            Link link = found.isPresent() ? null : inDefaults && !defaults.isEmpty() ? defaults.poll() : unread.poll();
+            if (link == null) {
                 return found;
             }
-            Link link = unread.remove();
-            Path file = fetcher.fetch(link.location(), link.referrer());
+            follow(link);
+        }
+    }
+
+    private void follow(Link link) throws RepositoryException {
+        try {
+            Path file = fetcher.fetch(link.location(), link.position().origin());
             read(file, link.location().matches("(mvn|https?):.*") ? link.location() : file.toString());
+        } catch (RepositoryException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            String where = link.position().origin().isEmpty() ? "" : link.position() + ": ";
+            failures.add(where + e.getMessage().replaceFirst("\\.$", ""));
         }
     }
 
-    public Expansion expand(Feature feature) throws RepositoryException {
-        var walk = new Walk();
-        walk.visit(feature, true);
-        walk.applyConditionals();
-        return new Expansion(feature, walk.members, walk.configurations);
-    }
-
-    private final class Walk {
-        private record Pending(Feature feature, Conditional conditional, boolean required) {}
-
-        private final List<Member> members = new ArrayList<>();
-        private final Map<String, Map<String, String>> configurations = new TreeMap<>();
-        /// Whether each visited feature is required, by its id.
-        private final Map<String, Boolean> visited = new LinkedHashMap<>();
-        private final Set<String> present = new HashSet<>(BUILT_IN);
-        private final List<Pending> pending = new ArrayList<>();
-
-        void visit(Feature feature, boolean required) throws RepositoryException {
-            Boolean before = visited.get(feature.id());
-            if (before != null && (before || !required)) {
-                return;
-            }
-            visited.put(feature.id(), required);
-            present.add(feature.name());
-            feature.conditionals().forEach(conditional -> pending.add(new Pending(feature, conditional, required)));
-            include(feature, feature.content(), required);
+    /// What may explain a missing feature; empty or in parentheses.
+    String remarks(Reference reference) {
+        List<String> remarks = new ArrayList<>(failures);
+        String versions = known.stream()
+                .filter(feature -> feature.name().equals(reference.name()))
+                .map(feature -> feature.version().toString())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        if (!versions.isEmpty()) {
+            remarks.addFirst("defined are the versions " + versions);
         }
-
-        private void include(Feature feature, Content content, boolean required) throws RepositoryException {
-            for (Reference reference : content.features()) {
-                if (BUILT_IN.contains(reference.name())) {
-                    continue;
-                }
-                Optional<Feature> nested = find(reference);
-                if (nested.isPresent()) {
-                    visit(nested.get(), required && !reference.dependency());
-                } else if (reference.dependency()) {
-                    warn(feature, "the optional feature %s is in no features file".formatted(reference.name()));
-                } else {
-                    throw new RepositoryException(
-                            Kind.NOT_FOUND,
-                            "The feature %s requires the feature %s %s, which no features file defines. Add its file as a SOURCE, or choose other features with --feature NAME."
-                                    .formatted(feature.id(), reference.name(), reference.versions()));
-                }
-            }
-            content.bundles()
-                    .forEach(b -> members.add(new Member(b.location(), feature.origin(), required && !b.dependency())));
-            // After the nested features, so that the outer one's values win.
-            content.configurations()
-                    .forEach((pid, values) -> configurations
-                            .computeIfAbsent(pid, _ -> new TreeMap<>())
-                            .putAll(values));
-            content.unsupported().forEach(what -> warn(feature, what + " is not supported and was ignored"));
-        }
-
-        void applyConditionals() throws RepositoryException {
-            for (Optional<Pending> met = nextMet(); met.isPresent(); met = nextMet()) {
-                pending.remove(met.get());
-                include(
-                        met.get().feature(),
-                        met.get().conditional().content(),
-                        met.get().required());
-            }
-            for (Pending unmet : pending) {
-                warn(
-                        unmet.feature(),
-                        "the <conditional> for %s was left out, because that is not part of the feature"
-                                .formatted(String.join(", ", unmet.conditional().conditions())));
-            }
-        }
-
-        private Optional<Pending> nextMet() {
-            return pending.stream()
-                    .filter(p -> p.conditional().conditions().stream().allMatch(c -> present.contains(c.split("/")[0])))
-                    .findFirst();
-        }
-
-        private void warn(Feature feature, String what) {
-            warnings.accept("Feature %s: %s.".formatted(feature.id(), what));
-        }
+        return remarks.isEmpty() ? "" : remarks.stream().limit(3).collect(Collectors.joining("; ", " (", ")"));
     }
 }

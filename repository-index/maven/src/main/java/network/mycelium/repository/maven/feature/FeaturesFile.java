@@ -1,181 +1,283 @@
 package network.mycelium.repository.maven.feature;
 
-import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
-import java.util.TreeMap;
-import javax.xml.parsers.DocumentBuilderFactory;
-import javax.xml.parsers.ParserConfigurationException;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mycelium.repository.RepositoryException;
-import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.maven.bundle.SourceJar;
 import network.mycelium.repository.maven.feature.Feature.Conditional;
 import network.mycelium.repository.maven.feature.Feature.Content;
+import network.mycelium.repository.maven.feature.Feature.Position;
+import network.mycelium.repository.maven.feature.Feature.Reference;
 import org.osgi.framework.Version;
 import org.osgi.framework.VersionRange;
-import org.w3c.dom.Element;
-import org.w3c.dom.Node;
-import org.xml.sax.SAXException;
-import org.xml.sax.helpers.DefaultHandler;
 
-/// A Karaf `features.xml` of any schema version.
+/// A Karaf features file of any schema version. A fault inside a feature refuses that feature alone, when it is used.
 ///
-/// @param repositories locations of the features files that it refers to
-/// @param unsupported what is ignored outside of its features, in words
-public record FeaturesFile(List<Feature> features, List<String> repositories, List<String> unsupported) {
+/// @param repositories the features files that it refers to
+public record FeaturesFile(List<Feature> features, List<Link> repositories) {
+    static final VersionRange ANY = new VersionRange("0");
+
+    /// Karaf's `karaf.startlevel.bundle`.
+    private static final int DEFAULT_START_LEVEL = 80;
+
+    /// The attributes of each element. Karaf 4 ignores `resolver` and `region`; `install` is for its deploy directory.
+    private static final Map<String, Set<String>> ATTRIBUTES = Map.of(
+            "definition",
+                    Set.of("name", "version", "description", "start-level", "hidden", "install", "resolver", "region"),
+            "feature", Set.of("version", "prerequisite", "dependency"),
+            "condition", Set.of("version", "prerequisite", "dependency"),
+            "bundle", Set.of("start-level", "start", "dependency"),
+            "config", Set.of("name", "append", "external", "override"),
+            "configfile", Set.of("finalname", "override"),
+            "requirement", Set.of("prerequisite"),
+            "library", Set.of("type", "export", "delegate"));
+
+    private static final Pattern FINAL_NAME = Pattern.compile("(?:\\$\\{(karaf\\.(?:etc|base|home|data))})?/*([^$]*)");
+
+    /// @param position of the element that names the location
+    public record Link(String location, Position position) {}
 
     /// @param origin where the file came from
-    public static FeaturesFile read(Path file, String origin) throws RepositoryException {
-        try {
-            var factory = DocumentBuilderFactory.newDefaultNSInstance();
-            factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
-            var builder = factory.newDocumentBuilder();
-            // The default handler prints errors besides throwing them.
-            builder.setErrorHandler(new DefaultHandler());
-            return parse(builder.parse(file.toFile()).getDocumentElement(), origin);
-        } catch (IOException | SAXException | ParserConfigurationException | IllegalArgumentException e) {
-            throw new RepositoryException(
-                    Kind.INVALID, "The features file %s is not valid: %s".formatted(origin, e.getMessage()), e);
+    public static FeaturesFile read(Path path, String origin) throws RepositoryException {
+        Element root = Elements.read(path, origin);
+        if (!root.name().equals("features")) {
+            throw Elements.invalid(root.position(), "expected <features>, not <%s>".formatted(root.name()));
         }
-    }
-
-    private static FeaturesFile parse(Element root, String origin) throws IOException {
-        if (!root.getLocalName().equals("features")) {
-            throw new IllegalArgumentException("it does not begin with <features>.");
-        }
-        var file = new FeaturesFile(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
-        for (Element child : children(root)) {
-            switch (child.getLocalName()) {
-                case "repository" -> file.repositories.add(text(child));
-                case "feature" -> file.features.add(feature(child, origin));
-                default -> file.unsupported.add(describe(child));
+        var file = new FeaturesFile(new ArrayList<>(), new ArrayList<>());
+        List<String> refusals = root.children("resource-repository").stream()
+                .map(index -> index.position() + ": <resource-repository> is not supported. Remove it, and give "
+                        + index.text() + " as another SOURCE")
+                .toList();
+        boolean isKarafs = root.attribute("name").matches("(standard|framework)-\\d.*");
+        for (Element child : root.children()) {
+            switch (child.name()) {
+                case "repository" -> file.repositories.add(new Link(child.text(), child.position()));
+                case "feature" -> file.features.add(feature(child, isKarafs, refusals));
+                case "resource-repository" -> {}
+                default -> throw Elements.invalid(child.position(), "unknown element <%s>".formatted(child.name()));
             }
         }
         return file;
     }
 
-    private static Feature feature(Element element, String origin) throws IOException {
-        String name = element.getAttribute("name").strip();
-        if (SourceJar.symbolicName(name).isEmpty()) {
-            throw new IllegalArgumentException("a <feature> has no name.");
+    private static Feature feature(Element element, boolean isKarafs, List<String> refusals)
+            throws RepositoryException {
+        String name = element.attribute("name");
+        if (SourceJar.symbolicName(name).isEmpty() || !name.matches("[^\\p{Cntrl}\"\\\\()*/]+")) {
+            throw Elements.invalid(element.position(), "invalid <feature> name \"%s\"".formatted(name));
         }
-        List<Conditional> conditionals = new ArrayList<>();
-        for (Element conditional : children(element, "conditional")) {
-            List<String> conditions = children(conditional, "condition").stream()
-                    .map(FeaturesFile::text)
-                    .toList();
-            conditionals.add(new Conditional(conditions, content(conditional)));
-        }
-        return new Feature(
+        var feature = new Feature(
                 name,
-                version(element.getAttribute("version")),
-                element.getAttribute("description").strip(),
-                origin,
-                content(element),
-                conditionals);
+                version(element.attribute("version")),
+                element.attribute("description"),
+                element.position(),
+                isKarafs,
+                new Content(),
+                new ArrayList<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
+        Content content = feature.content();
+        content.refusals().addAll(refusals);
+        check(element, content, () -> {
+            checkAttributes(element, "definition");
+            checkVersion(element.attribute("version"));
+            int level = startLevel(element, DEFAULT_START_LEVEL);
+            for (Element child : element.children()) {
+                check(child, content, () -> add(feature, child, level));
+            }
+        });
+        return feature;
     }
 
-    private static Content content(Element parent) throws IOException {
-        var content = new Content(new ArrayList<>(), new ArrayList<>(), new TreeMap<>(), new ArrayList<>());
-        boolean startLevels = parent.hasAttribute("start-level");
-        for (Element child : children(parent)) {
-            boolean dependency = Boolean.parseBoolean(child.getAttribute("dependency"));
-            switch (child.getLocalName()) {
-                case "bundle" -> {
-                    content.bundles().add(new Feature.Bundle(text(child), dependency));
-                    startLevels |= child.hasAttribute("start-level");
-                    if (child.getAttribute("start").equals("false")) {
-                        content.unsupported().add("start=\"false\" of " + text(child));
-                    }
+    private static void check(Element element, Content content, Runnable reading) {
+        try {
+            reading.run();
+        } catch (IllegalArgumentException e) {
+            content.refusals().add(element.position() + ": " + e.getMessage());
+        }
+    }
+
+    private static void add(Feature feature, Element child, int level) {
+        switch (child.name()) {
+            case "details" -> {}
+            case "capability" -> feature.capabilities().addAll(Clauses.capabilities(leaf(child)));
+            case "requirement" -> feature.requirements().addAll(Clauses.requirements(leaf(child)));
+            case "conditional" -> feature.conditionals().add(conditional(child, level));
+            case "library" -> {
+                // A running Karaf does the same: only its assembly puts libraries on the class path.
+                if (!flag(child, "export", false)) {
+                    throw new IllegalArgumentException(
+                            "a <library> without export=\"true\" needs Karaf's class path. Make it a <bundle>");
                 }
-                case "feature" -> content.features().add(reference(child, dependency));
-                case "config" -> configuration(child, content);
-                case "details", "conditional", "condition" -> {}
-                default -> content.unsupported().add(describe(child));
+                feature.content().bundles().add(new Feature.Bundle(leaf(child), true, level, true, child.position()));
+            }
+            case "scoping" ->
+                throw new IllegalArgumentException(
+                        "<scoping> is not supported, because a node has no regions. Remove it to share the bundles");
+            default -> add(feature.content(), child, level);
+        }
+    }
+
+    private static void add(Content content, Element child, int level) {
+        switch (child.name()) {
+            case "bundle" ->
+                content.bundles()
+                        .add(new Feature.Bundle(
+                                leaf(child),
+                                flag(child, "dependency", false),
+                                startLevel(child, level),
+                                flag(child, "start", true),
+                                child.position()));
+            case "feature" -> content.features().add(reference(child));
+            case "config" -> content.configs().add(config(child));
+            case "configfile" ->
+                content.files()
+                        .add(new Feature.ConfigFile(
+                                leaf(child),
+                                fileName(child.attribute("finalname")),
+                                flag(child, "override", false),
+                                child.position()));
+            default -> throw new IllegalArgumentException("unknown element <%s>".formatted(child.name()));
+        }
+    }
+
+    private static Conditional conditional(Element element, int level) {
+        checkAttributes(element, element.name());
+        if (element.children("condition").isEmpty()) {
+            throw new IllegalArgumentException("a <conditional> has no <condition>");
+        }
+        var conditional = new Conditional(new ArrayList<>(), new ArrayList<>(), new Content(), element.position());
+        for (Element child : element.children()) {
+            if (!child.name().equals("condition")) {
+                check(child, conditional.content(), () -> add(conditional.content(), child, level));
+            } else if (child.text().startsWith("req:")) {
+                conditional
+                        .requirements()
+                        .addAll(Clauses.requirements(leaf(child).substring("req:".length())));
+            } else {
+                conditional.features().add(reference(child));
             }
         }
-        if (startLevels) {
-            content.unsupported().add("start-level (bundles start after those that they use)");
-        }
-        return content;
+        return conditional;
     }
 
-    private static Feature.Reference reference(Element element, boolean dependency) {
-        String[] parts = text(element).split("/", 2);
-        String versions = parts.length > 1 ? parts[1] : element.getAttribute("version");
-        return new Feature.Reference(parts[0], range(versions.strip()), dependency);
+    private static Reference reference(Element element) {
+        String[] parts = leaf(element).split("/", 2);
+        if (!parts[0].matches("[^\\p{Cntrl}\"\\\\()*]+")) {
+            throw new IllegalArgumentException("invalid feature name \"%s\"".formatted(parts[0]));
+        }
+        return new Reference(
+                parts[0].strip(),
+                range(parts.length > 1 ? parts[1].strip() : element.attribute("version")),
+                flag(element, "dependency", false),
+                flag(element, "prerequisite", false),
+                element.position());
     }
 
     /// As in Karaf, a single version means exactly that one, and none means any.
-    private static VersionRange range(String text) {
-        if (text.matches("[\\[(].*,.*[\\])]")) {
+    static VersionRange range(String text) {
+        if (text.matches("[\\[(][^,]*,[^,]*[\\])]")) {
             String[] ends = text.substring(1, text.length() - 1).split(",", 2);
-            return new VersionRange(text.charAt(0), version(ends[0]), version(ends[1]), text.charAt(text.length() - 1));
+            Stream.of(ends).forEach(FeaturesFile::checkVersion);
+            Version upper = ends[1].isBlank() ? null : version(ends[1]);
+            return new VersionRange(text.charAt(0), version(ends[0]), upper, text.charAt(text.length() - 1));
         }
+        checkVersion(text);
         Version version = version(text);
-        return version.equals(Version.emptyVersion)
-                ? new VersionRange("0")
-                : new VersionRange('[', version, version, ']');
+        return version.equals(Version.emptyVersion) ? ANY : new VersionRange('[', version, version, ']');
+    }
+
+    private static void checkVersion(String text) {
+        if (!text.strip().matches("[\\w.+-]*")) {
+            throw new IllegalArgumentException(
+                    "invalid version \"%s\": expected one like 1.2.0, or a range like [1,2)".formatted(text));
+        }
     }
 
     private static Version version(String text) {
         return Version.parseVersion(text.isBlank() ? "0" : SourceJar.osgiVersion(text.strip()));
     }
 
-    private static void configuration(Element element, Content content) throws IOException {
-        String name = element.getAttribute("name").strip();
+    private static Feature.Config config(Element element) {
+        checkAttributes(element, element.name());
+        String name = element.attribute("name");
         if (!name.matches("[\\w.~-]+")) {
-            throw new IllegalArgumentException("invalid <config> name \"%s\": expected a PID.".formatted(name));
+            throw new IllegalArgumentException("invalid <config> name \"%s\": expected a PID".formatted(name));
         }
-        if (Boolean.parseBoolean(element.getAttribute("external"))
-                || text(element).startsWith("{")) {
-            content.unsupported().add("the external or JSON <config> " + name);
-            return;
+        return new Feature.Config(
+                // Karaf writes a factory configuration as FACTORY-NAME.
+                name.contains("~") ? name : name.replaceFirst("(?<=.)-", "~"),
+                element.text(),
+                flag(element, "external", false),
+                flag(element, "override", false) ? "override" : flag(element, "append", false) ? "append" : "",
+                element.position());
+    }
+
+    /// As in Karaf, a name without a directory property is relative to `karaf.base`, even with a leading slash.
+    private static String fileName(String finalName) {
+        Matcher parts = FINAL_NAME.matcher(finalName.replace('\\', '/'));
+        String path = parts.matches() ? Path.of(parts.group(2)).normalize().toString() : "";
+        String directory = parts.matches() && parts.group(1) != null ? parts.group(1) : "karaf.base";
+        String name = (directory + "/" + path).replaceFirst("^karaf\\.(?:base|home)/(etc|data)/", "karaf.$1/");
+        if (name.matches("karaf\\.(base|home)/(deploy|lib|system)/.*")) {
+            throw new IllegalArgumentException(
+                    "the <configfile> %s installs code by Karaf's directories. Make it a <bundle>"
+                            .formatted(finalName));
         }
-        if (Boolean.parseBoolean(element.getAttribute("override"))) {
-            content.unsupported().add("override=\"true\" of <config> " + name);
+        // The rest of karaf.base is the node's own state.
+        if (!name.matches("karaf\\.(etc|data)/(?!\\.\\.(/|$))\\P{Cntrl}+")) {
+            throw new IllegalArgumentException(
+                    "invalid finalname \"%s\": expected a path inside ${karaf.etc} or ${karaf.data}"
+                            .formatted(finalName));
         }
-        var properties = new Properties();
-        properties.load(new StringReader(element.getTextContent()));
-        // Karaf writes a factory configuration as FACTORY-NAME.
-        String pid = name.contains("~") ? name : name.replaceFirst("-", "~");
-        Map<String, String> values = content.configurations().computeIfAbsent(pid, _ -> new TreeMap<>());
-        for (String key : properties.stringPropertyNames()) {
-            String value = properties.getProperty(key).strip();
-            if (value.contains("${") || value.matches("[ILFDXSCBilfdxscb]?[\\[(]\\s*\".*|[ILFDXSCB]\".*\"")) {
-                content.unsupported().add("the placeholder or typed value of %s in <config> %s".formatted(key, name));
-            } else {
-                values.put(key, value);
+        if (name.matches("karaf\\.etc/(network\\.mycelium\\..*|[^/]*\\.conf)")) {
+            throw new IllegalArgumentException(
+                    "the <configfile> %s would be read as the node's own settings. Choose another name"
+                            .formatted(finalName));
+        }
+        return name;
+    }
+
+    /// The text of an element that has to have one, and no children.
+    private static String leaf(Element element) {
+        checkAttributes(element, element.name());
+        if (!element.children().isEmpty() || element.text().isEmpty()) {
+            throw new IllegalArgumentException("<%s> has to contain text only".formatted(element.name()));
+        }
+        return element.text();
+    }
+
+    private static void checkAttributes(Element element, String kind) {
+        for (String attribute : element.attributes().keySet()) {
+            if (!ATTRIBUTES.getOrDefault(kind, Set.of()).contains(attribute)) {
+                throw new IllegalArgumentException("<%s> has no attribute %s".formatted(element.name(), attribute));
             }
         }
     }
 
-    private static String describe(Element element) {
-        String what = element.hasAttribute("finalname") ? element.getAttribute("finalname") : text(element);
-        return ("<" + element.getLocalName() + "> " + what.replaceAll("\\s+", " ")).strip();
+    private static boolean flag(Element element, String attribute, boolean otherwise) {
+        return switch (element.attribute(attribute)) {
+            case "" -> otherwise;
+            case "true", "1" -> true;
+            case "false", "0" -> false;
+            default ->
+                throw new IllegalArgumentException(
+                        "invalid %s \"%s\": expected true or false".formatted(attribute, element.attribute(attribute)));
+        };
     }
 
-    private static String text(Element element) {
-        return element.getTextContent().strip();
-    }
-
-    private static List<Element> children(Element parent, String name) {
-        return children(parent).stream()
-                .filter(child -> child.getLocalName().equals(name))
-                .toList();
-    }
-
-    private static List<Element> children(Element parent) {
-        List<Element> children = new ArrayList<>();
-        for (Node node = parent.getFirstChild(); node != null; node = node.getNextSibling()) {
-            if (node instanceof Element element) {
-                children.add(element);
-            }
+    private static int startLevel(Element element, int otherwise) {
+        String text = element.attribute("start-level");
+        if (!text.matches("\\d{0,9}")) {
+            throw new IllegalArgumentException("invalid start-level \"%s\": expected a number".formatted(text));
         }
-        return children;
+        int level = text.isEmpty() ? 0 : Integer.parseInt(text);
+        return level == 0 ? otherwise : level;
     }
 }

@@ -10,6 +10,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.repository.NetworkRepository;
 import network.mycelium.repository.provider.publish.NetworkImports;
 import network.mycelium.repository.provider.publish.RepositoryPublisher;
+import network.mycelium.repository.provider.source.IndexRegistry;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -21,6 +22,7 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = CommandGroup.class)
 public final class ImportCommands implements CommandGroup {
     private final BundleContext context;
+    private final IndexRegistry index;
     private final NetworkImports imports;
 
     // Only while the node is in a network.
@@ -28,7 +30,9 @@ public final class ImportCommands implements CommandGroup {
     volatile NetworkRepository network;
 
     @Activate
-    public ImportCommands(BundleContext context, @Reference RepositoryPublisher publisher) {
+    public ImportCommands(
+            BundleContext context, @Reference IndexRegistry index, @Reference RepositoryPublisher publisher) {
+        this.index = index;
         this.context = context;
         this.imports = new NetworkImports(publisher, Path.of(context.getProperty("mycelium.home"), "state", "imports"));
     }
@@ -55,7 +59,7 @@ public final class ImportCommands implements CommandGroup {
                     "This node belongs to no network; `network init` creates one, `network join` joins one.");
         }
         try (var sources = new SourceArguments(context, arguments, out)) {
-            NetworkImports.Imported imported = imports.offer(sources.bundles(), repository);
+            NetworkImports.Imported imported = imports.offer(sources.bundles(index, imports.repository()), repository);
             if (!imported.inEffect()) {
                 sources.report(
                         Level.INFO,

@@ -27,6 +27,7 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.SourceConverter.BundleFile;
 import network.mycelium.repository.provider.publish.RepositoryPublisher;
+import network.mycelium.repository.provider.source.IndexRegistry;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -38,13 +39,13 @@ public final class RepositoryCommands implements CommandGroup {
     private static final String SOURCES = "[location, publisher, sequence:integer, bundles:integer, problem]";
     private static final String PUBLISHER = "The publisher's public key, as `repo keygen` printed it";
 
-    private final RepositoryIndex index;
+    private final IndexRegistry index;
     private final RepositoryPublisher publisher;
     private final BundleContext context;
 
     @Activate
     public RepositoryCommands(
-            BundleContext context, @Reference RepositoryIndex index, @Reference RepositoryPublisher publisher) {
+            BundleContext context, @Reference IndexRegistry index, @Reference RepositoryPublisher publisher) {
         this.context = context;
         this.index = index;
         this.publisher = publisher;
@@ -168,7 +169,7 @@ public final class RepositoryCommands implements CommandGroup {
         // A wrong key is reported before anything is downloaded.
         publisher.keyId(key);
         try (var sources = new SourceArguments(context, arguments, out)) {
-            List<BundleFile> bundles = sources.bundles();
+            List<BundleFile> bundles = sources.bundles(index, arguments.path(0));
             Instant expires = Instant.now().plus(Publisher.VALIDITY).truncatedTo(ChronoUnit.SECONDS);
             Table table = published(publisher.publishFiles(arguments.path(0), key, bundles, expires));
             index.refresh();

@@ -24,6 +24,8 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.SourceConverter;
 import network.mycelium.repository.SourceConverter.BundleFile;
 import network.mycelium.repository.provider.publish.SourceCollector;
+import network.mycelium.repository.provider.publish.SourceResolution;
+import network.mycelium.repository.provider.source.IndexRegistry;
 import network.mycelium.repository.provider.source.UrlReader;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
@@ -75,7 +77,8 @@ final class SourceArguments implements AutoCloseable {
         }
     }
 
-    List<BundleFile> bundles() throws RepositoryException, CommandException {
+    /// @param repository the directory that they will be published in
+    List<BundleFile> bundles(IndexRegistry index, Path repository) throws RepositoryException, CommandException {
         List<String> sources = arguments.all("SOURCE");
         var collector = new SourceCollector(new UrlReader(), arguments::path);
         for (String source : sources) {
@@ -92,12 +95,15 @@ final class SourceArguments implements AutoCloseable {
             requireConverter(collector.foreign().getFirst());
         }
         List<BundleFile> bundles = new ArrayList<>(collector.download(directory, warnings, this::progress));
+        List<BundleFile> requested = new ArrayList<>(collector.named());
         if (!collector.foreign().isEmpty()) {
             SourceConverter.Result result = convert(collector.foreign(), bundles);
             bundles.addAll(result.bundles());
             warnings.addAll(result.warnings());
+            requested.addAll(result.requested());
         }
-        warnings.forEach(warning -> report(Level.WARNING, warning));
+        warnings.addAll(new SourceResolution(context, index, repository).check(bundles, requested, this::progress));
+        warnings.stream().distinct().forEach(warning -> report(Level.WARNING, warning));
         if (bundles.isEmpty() && !sources.isEmpty()) {
             throw new CommandException(1, "There is no bundle in %s.".formatted(String.join(", ", sources)));
         }

@@ -30,6 +30,11 @@ public final class NetworkImports {
         this.repository = directory.resolve("repository");
     }
 
+    /// The directory of the repository, which may not exist yet.
+    public Path repository() {
+        return repository;
+    }
+
     /// Signs the bundles and offers the new index to the network. If the network refuses, the index is restored, so
     /// that the bundles do not slip in with a later import.
     public synchronized Imported offer(List<BundleFile> bundles, NetworkRepository network) throws RepositoryException {

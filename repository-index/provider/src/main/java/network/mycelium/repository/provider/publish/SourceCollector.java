@@ -3,6 +3,7 @@ package network.mycelium.repository.provider.publish;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.node.text.TextFile;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -30,8 +32,12 @@ import network.mycelium.repository.provider.source.UrlReader;
 /// Sorts the sources of one publication into those that the core reads itself, bundles and OSGi repositories, and those
 /// that need a [network.mycelium.repository.SourceConverter].
 public final class SourceCollector {
-    private static final Pattern COORDINATES = Pattern.compile("(mvn|wrap):.*|[\\w.-]+(:[^/:]*){2,4}");
-    private static final Pattern WRAPPED_PATH = Pattern.compile("wrap:(?:file:(?!/))?([^:$]+)(|\\$.*)");
+    private static final Pattern COORDINATES =
+            Pattern.compile("(mvn|wrap|war|webbundle|blueprint):.*|[\\w.-]+(:[^/:]*){2,4}");
+    private static final Pattern WRAPPED_PATH =
+            Pattern.compile("(wrap|war|webbundle|blueprint):(?:file:(?!/))?([^:$?]+)(|[$?].*)");
+
+    private static final Pattern FEATURES = Pattern.compile("<(\\w+:)?features?\\b|\"feature\"\\s*:");
 
     private final UrlReader reader;
     private final Function<String, Path> paths;
@@ -48,7 +54,7 @@ public final class SourceCollector {
     public void add(String source) throws RepositoryException {
         Matcher wrappedPath = WRAPPED_PATH.matcher(source);
         if (wrappedPath.matches()) {
-            foreign.add("wrap:" + paths.apply(wrappedPath.group(1)) + wrappedPath.group(2));
+            foreign.add(wrappedPath.group(1) + ":" + paths.apply(wrappedPath.group(2)) + wrappedPath.group(3));
             return;
         }
         if (COORDINATES.matcher(source).matches() && !Files.exists(paths.apply(source))) {
@@ -120,7 +126,9 @@ public final class SourceCollector {
                         .forEach(indexed::add);
                 return true;
             }
-            if (root.equals("features")) {
+            // The converter says where a features file is malformed.
+            if (root.equals("features")
+                    || (root.isEmpty() && FEATURES.matcher(text(document)).find())) {
                 return false;
             }
             throw new RepositoryException(
@@ -129,6 +137,15 @@ public final class SourceCollector {
                             .formatted(given));
         }
         throw failure;
+    }
+
+    private static String text(byte[] document) {
+        return new String(TextFile.toUtf8(document), StandardCharsets.UTF_8);
+    }
+
+    /// The bundle files among the sources.
+    public List<BundleFile> named() {
+        return List.copyOf(bundles);
     }
 
     /// The sources that need the converter.

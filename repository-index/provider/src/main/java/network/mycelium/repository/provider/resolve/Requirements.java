@@ -3,6 +3,7 @@ package network.mycelium.repository.provider.resolve;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.provider.index.IndexDocument;
 import org.osgi.framework.namespace.ExecutionEnvironmentNamespace;
 import org.osgi.framework.namespace.IdentityNamespace;
@@ -24,6 +25,17 @@ final class Requirements {
     static boolean isForResolve(Map<String, String> directives) {
         return Namespace.EFFECTIVE_RESOLVE.equals(
                 directives.getOrDefault(Namespace.REQUIREMENT_EFFECTIVE_DIRECTIVE, Namespace.EFFECTIVE_RESOLVE));
+    }
+
+    /// Whether these are the directives of a feature's own requirement or capability.
+    static boolean isOfFeature(Map<String, String> directives) {
+        return FeatureManifest.DECLARED.equals(directives.get(Namespace.REQUIREMENT_EFFECTIVE_DIRECTIVE));
+    }
+
+    /// A requirement for this very version of a bundle, in the syntax of `Require-Capability`.
+    static String exactly(Resource bundle) {
+        return "osgi.identity;filter:=\"(&(osgi.identity=%s)(version=%s))\""
+                .formatted((Object[]) name(bundle).split(" "));
     }
 
     static boolean isOptional(Requirement requirement) {
@@ -76,6 +88,8 @@ final class Requirements {
             case IdentityNamespace.IDENTITY_NAMESPACE, "osgi.wiring.bundle" -> "bundle";
             case "osgi.wiring.host" -> "host bundle";
             case IndexDocument.COMPONENT_NAMESPACE -> "component";
+            case FeatureManifest.FEATURE -> "feature";
+            case FeatureManifest.BOOT_FEATURE -> "Karaf's base, for the boot feature";
             case ExecutionEnvironmentNamespace.EXECUTION_ENVIRONMENT_NAMESPACE -> "Java platform";
             default -> namespace;
         };

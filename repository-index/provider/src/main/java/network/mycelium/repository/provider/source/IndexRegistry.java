@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
@@ -42,7 +43,7 @@ import org.osgi.service.component.annotations.Deactivate;
 ///
 /// Indexes are read when first needed, or in the background after boot, from the copy on this node if there is one: a
 /// node starts without its sources.
-@Component
+@Component(service = {RepositoryIndex.class, HealthCheck.class, IndexRegistry.class})
 public final class IndexRegistry implements RepositoryIndex, HealthCheck {
     private static final Logger LOG = System.getLogger(IndexRegistry.class.getName());
 
@@ -304,7 +305,12 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
 
     @Override
     public Resolution resolve(Request request) throws Unresolvable {
-        return new IndexResolver(catalog()).resolve(request);
+        return resolve(request, _ -> {});
+    }
+
+    @Override
+    public Resolution resolve(Request request, Consumer<String> progress) throws Unresolvable {
+        return new IndexResolver(catalog()).resolve(request, progress);
     }
 
     @Override
@@ -314,7 +320,7 @@ public final class IndexRegistry implements RepositoryIndex, HealthCheck {
         return resource;
     }
 
-    private IndexCatalog catalog() {
+    public IndexCatalog catalog() {
         readMissing();
         List<CompactIndex> usable = sources.all().stream()
                 .map(source -> Optional.ofNullable(held.get(source.location()))

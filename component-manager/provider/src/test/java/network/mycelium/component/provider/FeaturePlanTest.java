@@ -1,0 +1,319 @@
+package network.mycelium.component.provider;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import network.mycelium.component.Change.Kind;
+import network.mycelium.component.provider.plan.Planner;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.wiring.BundleWiring;
+
+/// The bundles and wires that Karaf gives a set of features.
+class FeaturePlanTest {
+    private static final String REQUIRE = "Require-Capability";
+    private static final String PROVIDE = "Provide-Capability";
+
+    private Workbench bench;
+
+    @BeforeEach
+    void start(@TempDir Path home) throws Exception {
+        bench = new Workbench(home);
+    }
+
+    @AfterEach
+    void stop() throws Exception {
+        bench.close();
+    }
+
+    /// @param bundles each `NAME VERSION`, with attributes after a semicolon
+    private static TestBundle feature(String name, String version, String... bundles) {
+        return listing(TestBundle.named("karaf.feature." + name, version), bundles)
+                .add(PROVIDE, "karaf.feature;karaf.feature=%s;version:Version=%s".formatted(name, version))
+                .add(PROVIDE, "mycelium.component;mycelium.component=%s;version:Version=%s".formatted(name, version))
+                .add(
+                        REQUIRE,
+                        "mycelium.karaf.feature;filter:=\"(mycelium.karaf.feature=framework)\";effective:=active");
+    }
+
+    private static TestBundle conditional(String owner, String condition, String... bundles) {
+        return listing(TestBundle.named("karaf.conditional." + owner + ".1", "1.0.0"), bundles)
+                .add(PROVIDE, "karaf.feature.conditional;karaf.feature.conditional=" + owner)
+                .add(REQUIRE, nested(owner) + ";resolution:=optional;effective:=karaf.condition")
+                .add(REQUIRE, condition + ";resolution:=optional;effective:=karaf.condition");
+    }
+
+    private static TestBundle listing(TestBundle feature, String... bundles) {
+        for (String bundle : bundles) {
+            String[] id = bundle.split(" ", 2);
+            feature.add(
+                    PROVIDE, "karaf.feature.bundle;karaf.feature.bundle=%s;version:Version=%s".formatted(id[0], id[1]));
+            if (!bundle.contains("dependency=true")) {
+                feature.add(
+                        REQUIRE,
+                        "osgi.identity;filter:=\"(&(osgi.identity=%s)(version=%s))\""
+                                .formatted(id[0], id[1].split(";", 2)[0]));
+            }
+        }
+        return feature;
+    }
+
+    private static String nested(String name) {
+        return "karaf.feature;filter:=\"(karaf.feature=%s)\"".formatted(name);
+    }
+
+    private static TestBundle plain(String name) {
+        return TestBundle.named(name, "1.0.0");
+    }
+
+    private static TestBundle exporter(String name, String version, String exported) {
+        return TestBundle.named(name, version).header("Export-Package", exported + ";version=" + version);
+    }
+
+    /// The active bundles, without those that stand for features.
+    private List<String> running() {
+        return bench.active().stream().filter(id -> !id.startsWith("karaf.")).toList();
+    }
+
+    private Bundle bundle(String name) {
+        return bench.installed.all().values().stream()
+                .filter(bundle -> bundle.getSymbolicName().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Optional<String> source(String bundle, String imported) {
+        return bundle(bundle).adapt(BundleWiring.class).getRequiredWires("osgi.wiring.package").stream()
+                .filter(wire ->
+                        imported.equals(wire.getCapability().getAttributes().get("osgi.wiring.package")))
+                .map(wire -> Planner.id(wire.getProvider().getBundle()))
+                .findFirst();
+    }
+
+    @Test
+    void a_dependency_is_installed_if_any_import_can_use_it_and_nothing_else_of_the_index_is() throws Exception {
+        bench.publish(
+                        feature(
+                                "f",
+                                "1.0.0",
+                                "app 1.0.0",
+                                "a 1.0.0;dependency=true",
+                                "b 1.0.0;dependency=true",
+                                "c 1.0.0;dependency=true"),
+                        plain("app").header("Import-Package", "a,b;resolution:=optional,d;resolution:=optional"),
+                        exporter("a", "1.0.0", "a"),
+                        exporter("a", "1.5.0", "a"),
+                        exporter("b", "1.0.0", "b"),
+                        exporter("c", "1.0.0", "c"),
+                        exporter("d", "1.0.0", "d"))
+                .load("f");
+        assertThat(running()).containsExactly("a 1.0.0", "app 1.0.0", "b 1.0.0");
+        assertThat(bench.change(Kind.UNLOAD, "f").active()).isEmpty();
+    }
+
+    @Test
+    void bundles_that_export_what_they_import_share_one_copy() throws Exception {
+        bench.publish(
+                        feature("f", "1.0.0", "one 1.0.0", "two 1.1.0", "spare 2.0.0;dependency=true"),
+                        exporter("one", "1.0.0", "api").header("Import-Package", "api"),
+                        exporter("two", "1.1.0", "api").header("Import-Package", "api"),
+                        exporter("spare", "2.0.0", "api"))
+                .load("f");
+        assertThat(running()).containsExactly("one 1.0.0", "two 1.1.0");
+        assertThat(source("one", "api")).contains("two 1.1.0");
+    }
+
+    @Test
+    void the_base_comes_with_each_feature_and_is_the_last_choice_of_other_bundles() throws Exception {
+        bench.publish(
+                        exporter("base", "1.0.0", "log")
+                                .add(PROVIDE, "mycelium.karaf.feature;mycelium.karaf.feature=framework"),
+                        exporter("log", "0.9.0", "log"),
+                        feature("f", "1.0.0", "app 1.0.0", "log 0.9.0;dependency=true"),
+                        plain("app").header("Import-Package", "log"),
+                        plain("alone").header("Import-Package", "log"))
+                .load("f");
+        assertThat(running()).containsExactly("app 1.0.0", "base 1.0.0");
+        bench.load("alone").change(Kind.UNLOAD, "f");
+        assertThat(running()).containsExactly("alone 1.0.0", "log 0.9.0");
+    }
+
+    @Test
+    void a_requirement_or_an_import_installs_a_dependency_feature_whole() throws Exception {
+        String optional = ";resolution:=optional;effective:=karaf.dependency";
+        bench.publish(
+                        feature("f", "1.0.0", "app 1.0.0")
+                                .add(REQUIRE, "manager;effective:=karaf")
+                                .add(REQUIRE, nested("manager") + optional)
+                                .add(REQUIRE, nested("library") + optional)
+                                .add(REQUIRE, nested("unused") + optional),
+                        feature("manager", "1.0.0", "m 1.0.0").add(PROVIDE, "manager;effective:=karaf"),
+                        feature("another", "2.0.0", "u 1.0.0").add(PROVIDE, "manager;effective:=karaf"),
+                        feature("library", "1.0.0", "a 1.0.0", "beside 1.0.0"),
+                        feature("unused", "1.0.0", "u 1.0.0"),
+                        plain("app").header("Import-Package", "a"),
+                        exporter("a", "1.0.0", "a"),
+                        plain("beside"),
+                        plain("m"),
+                        plain("u"))
+                .load("f");
+        assertThat(running()).containsExactly("a 1.0.0", "app 1.0.0", "beside 1.0.0", "m 1.0.0");
+        assertThat(bench.change(Kind.UNLOAD, "f").active()).isEmpty();
+    }
+
+    @Test
+    void a_feature_does_not_take_a_part_of_one_that_it_does_not_name() throws Exception {
+        bench.publish(
+                feature("console", "1.0.0", "app 1.0.0"),
+                feature("http", "1.0.0", "api 1.0.0", "server 1.0.0"),
+                plain("app").header("Import-Package", "api"),
+                exporter("api", "1.0.0", "api"),
+                plain("server"));
+        assertThatThrownBy(() -> bench.load("console")).hasMessageContaining("the feature http has it");
+        bench.load("http").load("console");
+        assertThat(running()).containsExactly("api 1.0.0", "app 1.0.0", "server 1.0.0");
+    }
+
+    @Test
+    void a_conditional_comes_and_goes_with_its_condition_in_any_order() throws Exception {
+        bench.publish(
+                feature("f", "1.0.0", "app 1.0.0"),
+                feature("g", "1.0.0", "other 1.0.0"),
+                conditional("f", nested("g"), "bridge 1.0.0"),
+                conditional("g", "extender;filter:=\"(extender=x)\"", "plugin 1.0.0"),
+                plain("app").add(PROVIDE, "extender;extender=x"),
+                exporter("other", "1.0.0", "other"),
+                plain("bridge").header("Import-Package", "other"),
+                plain("plugin"));
+        List<String> all = List.of("app 1.0.0", "bridge 1.0.0", "other 1.0.0", "plugin 1.0.0");
+        bench.load("f");
+        assertThat(running()).containsExactly("app 1.0.0");
+        bench.load("g");
+        assertThat(running()).isEqualTo(all);
+        bench.change(Kind.UNLOAD, "f");
+        assertThat(running()).containsExactly("other 1.0.0");
+        bench.load("f");
+        assertThat(running()).isEqualTo(all);
+        bench.change(Kind.UNLOAD, "g");
+        assertThat(running()).containsExactly("app 1.0.0");
+    }
+
+    @Test
+    void a_conditional_that_does_not_resolve_is_named_and_left_out() throws Exception {
+        bench.publish(
+                feature("f", "1.0.0").add(REQUIRE, nested("g")),
+                feature("g", "1.0.0"),
+                conditional("f", nested("g"), "bridge 1.0.0"),
+                plain("bridge").header("Import-Package", "absent"));
+        assertThat(bench.draft(Kind.LOAD, "f").plan().warnings())
+                .singleElement()
+                .asString()
+                .contains("karaf.conditional.f.1", "package absent");
+        bench.load("f");
+        assertThat(running()).isEmpty();
+    }
+
+    @Test
+    void bundles_start_by_prerequisite_and_start_level() throws Exception {
+        bench.publish(
+                feature("f", "1.0.0", "a 1.0.0;start-level:Long=80", "b 1.0.0;start-level:Long=20")
+                        .add(REQUIRE, nested("inner"))
+                        .add(REQUIRE, nested("first") + ";prerequisite:=true"),
+                feature("inner", "1.0.0", "c 1.0.0;start-level:Long=30"),
+                feature("first", "1.0.0", "d 1.0.0;start-level:Long=90"),
+                plain("a"),
+                plain("b"),
+                plain("c"),
+                plain("d"));
+        var set = bench.load("f").onDisk();
+        assertThat(set.running().stream().map(set::id))
+                .startsWith("d 1.0.0", "b 1.0.0", "c 1.0.0", "a 1.0.0")
+                .endsWith("karaf.feature.f 1.0.0");
+    }
+
+    @Test
+    void a_bundle_that_is_not_to_start_is_resolved_and_ready() throws Exception {
+        bench.publish(feature("f", "1.0.0", "idle 1.0.0;start=false"), plain("idle"))
+                .load("f");
+        assertThat(bundle("idle").getState()).isEqualTo(Bundle.RESOLVED);
+        assertThat(bench.readiness.problem(List.of(bundle("idle")))).isEmpty();
+    }
+
+    @Test
+    void a_service_that_a_feature_declares_is_not_expected_of_its_own_bundle() throws Exception {
+        bench.publish(feature("f", "1.0.0").add(PROVIDE, "osgi.service;objectClass=a.Service;effective:=karaf"));
+        assertThat(bench.load("f").active()).containsExactly("karaf.feature.f 1.0.0");
+    }
+
+    @Test
+    void an_optional_import_follows_a_feature_that_comes_and_goes_later() throws Exception {
+        bench.publish(
+                        feature("cxf", "1.0.0", "core 1.0.0", "bystander 1.0.0"),
+                        feature("blueprint", "1.0.0", "extender 1.0.0"),
+                        plain("core").header("Import-Package", "blueprint;resolution:=optional"),
+                        plain("bystander"),
+                        exporter("extender", "1.0.0", "blueprint"))
+                .load("cxf");
+        assertThat(bench.draft(Kind.LOAD, "blueprint").plan().restart())
+                .contains("core 1.0.0")
+                .doesNotContain("bystander 1.0.0");
+        bench.load("blueprint");
+        assertThat(source("core", "blueprint")).contains("extender 1.0.0");
+        bench.change(Kind.UNLOAD, "blueprint");
+        assertThat(running()).containsExactly("bystander 1.0.0", "core 1.0.0");
+    }
+
+    @Test
+    void an_update_installs_what_the_new_version_lists_and_a_rollback_what_the_old_one_did() throws Exception {
+        bench.publish(
+                        feature("f", "1.0.0", "app 1.0.0", "same 1.0.0", "lib 1.2.0;dependency=true", "gone 1.0.0")
+                                .add(REQUIRE, nested("inner")),
+                        feature("inner", "1.0.0", "shared 1.0.0"),
+                        plain("app").header("Import-Package", "lib,kept"),
+                        plain("same").header("Import-Package", "kept"),
+                        plain("gone"),
+                        exporter("shared", "1.0.0", "kept"),
+                        exporter("shared", "1.5.0", "kept"),
+                        exporter("lib", "1.2.0", "lib"))
+                .load("f");
+        List<String> before = running();
+        bench.publish(
+                feature("f", "1.1.0", "app 1.0.0", "same 1.0.0", "renamed 1.1.0;dependency=true")
+                        .add(REQUIRE, nested("inner")),
+                exporter("renamed", "1.1.0", "lib"));
+        assertThat(bench.draft(Kind.UPDATE, "f").plan().restart()).containsExactly("app 1.0.0");
+        bench.change(Kind.UPDATE, "f");
+        assertThat(running()).containsExactly("app 1.0.0", "renamed 1.1.0", "same 1.0.0", "shared 1.0.0");
+        bench.change(Kind.ROLLBACK, "f");
+        assertThat(running()).isEqualTo(before);
+    }
+
+    @Test
+    void the_users_of_an_updated_bundle_move_to_its_new_version() throws Exception {
+        bench.publish(
+                        feature("f", "1.0.0", "lib 1.0.0"),
+                        feature("g", "1.0.0", "user 1.0.0"),
+                        exporter("lib", "1.0.0", "lib"),
+                        plain("user").header("Import-Package", "lib"))
+                .load("f")
+                .load("g");
+        bench.publish(feature("f", "1.1.0", "lib 1.1.0"), exporter("lib", "1.1.0", "lib"));
+        bench.change(Kind.UPDATE, "f");
+        assertThat(running()).containsExactly("lib 1.1.0", "user 1.0.0");
+    }
+
+    @Test
+    void a_feature_that_an_earlier_release_imported_gives_way_to_a_new_import() throws Exception {
+        bench.publish(
+                TestBundle.named("feature.f", "1.0.0")
+                        .add(PROVIDE, "mycelium.component;mycelium.component=f;version:Version=1"),
+                feature("f", "1.0.0"));
+        assertThat(bench.load("f").active()).containsExactly("karaf.feature.f 1.0.0");
+    }
+}

@@ -1,0 +1,182 @@
+package network.mycelium.itests;
+
+import static network.mycelium.testkit.TestNetwork.SOON;
+import static network.mycelium.testkit.TestNetwork.rows;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestBundle;
+import network.mycelium.testkit.TestNetwork;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A user's Karaf feature on real nodes, with CXF, Blueprint and Pax JDBC from Maven Central.
+@Tag("bundles")
+@Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class FeaturesIT {
+    private static final String JAX_RS = "jakarta.ws.rs:jakarta.ws.rs-api:2.1.6";
+
+    @TempDir
+    Path temp;
+
+    private final Map<NodeProcess, Integer> ports = new HashMap<>();
+
+    /// Counts its requests in a database that lives as long as its pool.
+    private Path orders(String version) throws Exception {
+        return TestBundle.named("test.orders", version)
+                .compiledWith(
+                        MavenCentral.fetch(List.of(JAX_RS), temp.resolve("api")).get(JAX_RS))
+                .add("Import-Package", "javax.ws.rs,javax.sql")
+                .source("test.orders.Orders", """
+                        package test.orders;
+                        @javax.ws.rs.Path("/")
+                        public class Orders {
+                            private final javax.sql.DataSource source;
+                            private final String greeting;
+                            public Orders(javax.sql.DataSource source, String greeting) {
+                                this.source = source;
+                                this.greeting = greeting;
+                            }
+                            @javax.ws.rs.GET
+                            public String count() throws Exception {
+                                try (var connection = source.getConnection(); var sql = connection.createStatement()) {
+                                    sql.execute("create table if not exists seen(version varchar primary key)");
+                                    sql.execute("merge into seen values ('%s')");
+                                    var rows = sql.executeQuery("select listagg(version, ' ') from seen");
+                                    rows.next();
+                                    return greeting + " " + rows.getString(1);
+                                }
+                            }
+                        }
+                        """.formatted(version))
+                .file("OSGI-INF/blueprint/orders.xml", TestBundle.text("""
+                        <blueprint xmlns="http://www.osgi.org/xmlns/blueprint/v1.0.0"
+                            xmlns:cm="http://aries.apache.org/blueprint/xmlns/blueprint-cm/v1.1.0"
+                            xmlns:jaxrs="http://cxf.apache.org/blueprint/jaxrs">
+                          <cm:property-placeholder persistent-id="test.orders" update-strategy="reload"/>
+                          <reference id="source" interface="javax.sql.DataSource" filter="(dataSourceName=orders)"/>
+                          <jaxrs:server address="/orders"><jaxrs:serviceBeans>
+                            <bean class="test.orders.Orders"><argument ref="source"/><argument value="${greeting}"/></bean>
+                          </jaxrs:serviceBeans></jaxrs:server>
+                        </blueprint>
+                        """))
+                .write(temp);
+    }
+
+    private String features(String version, String more) throws Exception {
+        Files.writeString(temp.resolve("source.cfg"), """
+                osgi.jdbc.driver.class = org.h2.Driver
+                url = jdbc:h2:mem:orders
+                dataSourceName = orders
+                pool = hikari
+                """);
+        Files.writeString(temp.resolve("notes.txt"), "notes of " + version);
+        return Files.writeString(temp.resolve("features.xml"), """
+                <features xmlns="http://karaf.apache.org/xmlns/features/v1.6.0">
+                  <repository>mvn:org.ops4j.pax.jdbc/pax-jdbc-features/1.5.7/xml/features</repository>
+                  <repository>mvn:org.apache.cxf.karaf/apache-cxf/3.6.10/xml/features</repository>
+                  <feature name="orders" version="%s">
+                    <feature>aries-blueprint</feature>
+                    <feature>cxf-jaxrs</feature>
+                    <feature>pax-jdbc-h2</feature>
+                    <feature>pax-jdbc-config</feature>
+                    <feature>pax-jdbc-pool-hikaricp</feature>
+                    <config name="test.orders">greeting = ${no.such.property:-hello}</config>
+                    <config name="org.ops4j.pax.web">org.ops4j.pax.web.listening.addresses = 127.0.0.1</config>
+                    <configfile finalname="${karaf.etc}/org.ops4j.datasource-orders.cfg">file:source.cfg</configfile>
+                    <configfile finalname="/etc/notes.txt">file:notes.txt</configfile>
+                    <bundle>%s</bundle>%s
+                  </feature>
+                </features>
+                """.formatted(
+                                version, orders(version).toUri(), more))
+                .toString();
+    }
+
+    private void awaitAnswer(NodeProcess node, String expected) {
+        URI orders = URI.create("http://127.0.0.1:%d/cxf/orders".formatted(ports.get(node)));
+        await().atMost(TestNetwork.SLOWLY)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> {
+                    try (InputStream in = orders.toURL().openStream()) {
+                        assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                                .isEqualTo(expected);
+                    }
+                });
+    }
+
+    private static List<String> bundles(NodeProcess node) throws IOException {
+        return node.send("felix:lb", "-s").ok().out().lines().toList();
+    }
+
+    @Test
+    void an_application_is_directed_updated_and_removed() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            List<NodeProcess> all = network.network(2);
+            NodeProcess first = all.getFirst();
+            NodeProcess second = all.getLast();
+            Path broken = TestBundle.named("test.broken", "1.0.0")
+                    .add("Import-Package", "test.absent")
+                    .write(temp);
+            NodeProcess.Answer refused = first.send(
+                    "network", "import", features("1.0.0", "<bundle>" + broken.toUri() + "</bundle>"), "--yes");
+            assertThat(refused.err()).contains("features.xml, line 4", "package test.absent", "Nothing was published");
+            assertThat(rows(first, "repo", "search", "cxf")).isEmpty();
+
+            String said =
+                    first.send("network", "import", features("1.0.0", "")).ok().out();
+            assertThat(said.lines().filter(line -> line.startsWith("Warning"))).hasSizeLessThanOrEqualTo(3);
+            List<List<String>> before = new ArrayList<>();
+            for (NodeProcess node : all) {
+                before.add(bundles(node));
+                try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                    ports.put(node, free.getLocalPort());
+                }
+                Files.writeString(
+                        node.home.resolve("config/org.ops4j.pax.web.cfg"),
+                        "org.osgi.service.http.port = " + ports.get(node));
+            }
+            first.send("network", "direct", "orders@1.0.0").ok();
+            all.forEach(node -> awaitAnswer(node, "hello 1.0.0"));
+
+            Path edited = Files.writeString(first.home.resolve("config/notes.txt"), "mine");
+            first.send("network", "import", features("1.1.0", "")).ok();
+            assertThat(first.send("component", "plan", "update", "orders").ok().out())
+                    .containsPattern("would restart +none");
+            first.send("network", "direct", "orders@1.1.0", "--set", "test.orders/greeting=welcome")
+                    .ok();
+            // The database has both rows only if its pool kept running.
+            all.forEach(node -> awaitAnswer(node, "welcome 1.0.0 1.1.0"));
+            assertThat(edited).hasContent("mine");
+            assertThat(second.home.resolve("config/notes.txt")).hasContent("notes of 1.1.0");
+
+            first.send("network", "undirect", "orders").ok();
+            for (NodeProcess node : all) {
+                await().atMost(SOON).untilAsserted(() -> {
+                    assertThat(bundles(node)).isEqualTo(before.get(all.indexOf(node)));
+                    assertThat(node.send("node", "config").ok().out())
+                            .doesNotContain("test.orders", "org.ops4j.datasource", ".mycelium.feature");
+                });
+                assertThat(node.home.resolve("config/org.ops4j.datasource-orders.cfg"))
+                        .doesNotExist();
+            }
+            assertThat(edited).hasContent("mine");
+            assertThat(second.home.resolve("config/notes.txt")).doesNotExist();
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package network.mycelium.repository.maven.feature.activator;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Dictionary;
+import java.util.HashSet;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.osgi.framework.BundleActivator;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.framework.wiring.BundleWiring;
+import org.osgi.service.cm.Configuration;
+import org.osgi.service.cm.ConfigurationAdmin;
+import org.osgi.service.cm.ConfigurationEvent;
+import org.osgi.service.cm.ConfigurationListener;
+import org.osgi.service.cm.ConfigurationPlugin;
+
+/// Supplies one `<config>` of a feature while its bundle runs. The values are defaults: they fill in what neither the
+/// operator nor a directive sets. They are stored with a mark, because some bundles read Configuration Admin without
+/// its plugins.
+///
+/// The classes of this package are copied into generated bundles, so they use only the JDK, OSGi and each other, and
+/// have no nested class. Bundles for the same PID find each other by their services.
+public final class ConfigActivator implements BundleActivator, ConfigurationListener {
+    public static final String PID_HEADER = "Karaf-Config";
+    /// `override`, `append` or absent.
+    public static final String MODE_HEADER = "Karaf-Config-Mode";
+
+    /// Lists the stored defaults as `HASH:KEY`. A value with another hash is no longer a default.
+    private static final String MARK = ".mycelium.feature";
+    /// With this mark alone, the component manager deletes a configuration when no directive needs it.
+    private static final String DIRECTED = ".mycelium.directed";
+
+    private static final String PID = "karaf.config.pid";
+    private static final String VALUES = "karaf.config.values";
+    private static final String PRIORITY = "karaf.config.priority";
+    private static final int OVERRIDE = 2000;
+    private static final int NORMAL = 1000;
+
+    /// The plugin that fills in the settings of directives runs between these two.
+    private static final int REMOVE_RANKING = 0;
+    private static final int FILL_RANKING = 500;
+
+    private static final Set<String> AUTOMATIC = Set.of(Constants.SERVICE_PID, ConfigurationAdmin.SERVICE_FACTORYPID);
+
+    private BundleContext context;
+    private ConfigurationAdmin admin;
+    private String pid;
+    private volatile ServiceRegistration<?> supplier;
+
+    @Override
+    public void start(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
+        context = bundleContext;
+        // Interned, so that it is the lock of all bundles for this PID.
+        pid = context.getBundle().getHeaders("").get(PID_HEADER).intern();
+        ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);
+        if (reference == null) {
+            throw new IllegalStateException("The feature has a configuration, but Configuration Admin is not running.");
+        }
+        admin = context.getService(reference);
+        Map<String, Object> values = ConfigValues.read(context);
+        synchronized (pid) {
+            plugin(REMOVE_RANKING, this::removeDefaults);
+            plugin(FILL_RANKING, properties -> fill(properties, defaults()));
+            supplier = context.registerService(
+                    ConfigurationListener.class,
+                    this,
+                    new Hashtable<>(Map.of(PID, pid, VALUES, values, PRIORITY, priority())));
+            store();
+        }
+    }
+
+    private void plugin(int ranking, Consumer<Dictionary<String, Object>> change) {
+        context.registerService(
+                ConfigurationPlugin.class,
+                (target, properties) -> {
+                    if (pid.equals(properties.get(Constants.SERVICE_PID))) {
+                        change.accept(properties);
+                    }
+                },
+                new Hashtable<>(Map.of(ConfigurationPlugin.CM_RANKING, ranking)));
+    }
+
+    /// A feature outranks those that are nested in it.
+    private int priority() {
+        String mode = context.getBundle().getHeaders("").get(MODE_HEADER);
+        return ("override".equals(mode) ? OVERRIDE : "append".equals(mode) ? 0 : NORMAL)
+                + context.getBundle().adapt(BundleWiring.class).getProvidedWires("osgi.identity").stream()
+                        .mapToInt(wire -> countNested(wire.getRequirerWiring(), new HashSet<>()))
+                        .max()
+                        .orElse(0);
+    }
+
+    private static int countNested(BundleWiring feature, Set<BundleWiring> seen) {
+        if (seen.add(feature)) {
+            feature.getRequiredWires("karaf.feature").forEach(wire -> countNested(wire.getProviderWiring(), seen));
+        }
+        return seen.size();
+    }
+
+    private List<ServiceReference<ConfigurationListener>> suppliers() {
+        try {
+            return context.getServiceReferences(ConfigurationListener.class, "(%s=%s)".formatted(PID, pid)).stream()
+                    .sorted(Comparator.comparing((ServiceReference<?> one) -> -(Integer) one.getProperty(PRIORITY))
+                            .thenComparing(Comparator.reverseOrder()))
+                    .toList();
+        } catch (InvalidSyntaxException e) {
+            throw new IllegalStateException("invalid PID " + pid, e);
+        }
+    }
+
+    /// The values of all features for this PID.
+    private Map<String, Object> defaults() {
+        Map<String, Object> defaults = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        boolean isOverridden = false;
+        for (ServiceReference<?> one : suppliers()) {
+            int priority = (Integer) one.getProperty(PRIORITY);
+            if (!isOverridden || priority < NORMAL) {
+                ((Map<?, ?>) one.getProperty(VALUES))
+                        .forEach((key, value) -> defaults.putIfAbsent((String) key, value));
+            }
+            isOverridden |= priority >= OVERRIDE;
+        }
+        return defaults;
+    }
+
+    private static String mark(String key, Object value) {
+        return Integer.toHexString(Arrays.deepHashCode(new Object[] {value})) + ":" + key;
+    }
+
+    private void removeDefaults(Dictionary<String, Object> properties) {
+        if (properties.remove(MARK) instanceof String[] marks) {
+            for (String mark : marks) {
+                String key = mark.substring(mark.indexOf(':') + 1);
+                if (mark.equals(mark(key, properties.get(key)))) {
+                    properties.remove(key);
+                }
+            }
+        }
+    }
+
+    /// @return the marks of the values that were missing
+    private static String[] fill(Dictionary<String, Object> properties, Map<String, Object> defaults) {
+        List<String> missing = defaults.keySet().stream()
+                .filter(key -> properties.get(key) == null)
+                .toList();
+        missing.forEach(key -> properties.put(key, defaults.get(key)));
+        return missing.stream().map(key -> mark(key, defaults.get(key))).toArray(String[]::new);
+    }
+
+    private static boolean isEmpty(Dictionary<String, Object> properties) {
+        return AUTOMATIC.containsAll(Collections.list(properties.keys()));
+    }
+
+    /// Brings the stored defaults in line with the running features.
+    private void store() throws IOException, InvalidSyntaxException {
+        Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
+        Dictionary<String, Object> properties = found == null ? new Hashtable<>() : found[0].getProperties();
+        removeDefaults(properties);
+        if (!suppliers().isEmpty()) {
+            properties.put(MARK, fill(properties, defaults()));
+            (found == null ? create() : found[0]).updateIfDifferent(properties);
+        } else if (found != null && isEmpty(found[0].getProcessedProperties(null))) {
+            found[0].delete();
+        } else if (found != null) {
+            if (isEmpty(properties)) {
+                properties.put(DIRECTED, true);
+            }
+            found[0].update(properties);
+        }
+    }
+
+    private Configuration create() throws IOException {
+        String[] factory = pid.split("~", 2);
+        return factory.length == 2
+                ? admin.getFactoryConfiguration(factory[0], factory[1], "?")
+                : admin.getConfiguration(pid, "?");
+    }
+
+    /// When a value of the operator or of a directive is removed, the default applies again.
+    @Override
+    public void configurationEvent(ConfigurationEvent event) {
+        if (!pid.equals(event.getPid())) {
+            return;
+        }
+        synchronized (pid) {
+            try {
+                if (supplier != null) {
+                    store();
+                }
+            } catch (IOException | InvalidSyntaxException | IllegalStateException e) {
+                System.getLogger(ConfigActivator.class.getName())
+                        .log(Level.ERROR, "the feature's configuration of " + pid + " is not in effect", e);
+            }
+        }
+    }
+
+    @Override
+    public void stop(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
+        synchronized (pid) {
+            supplier.unregister();
+            supplier = null;
+            store();
+        }
+    }
+}

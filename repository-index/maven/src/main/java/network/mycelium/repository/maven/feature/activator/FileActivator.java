@@ -1,0 +1,152 @@
+package network.mycelium.repository.maven.feature.activator;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Hashtable;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleActivator;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.cm.ConfigurationListener;
+
+/// Supplies one `<configfile>` of a feature. It keeps a copy of what it wrote, and replaces or removes the file only
+/// while that is unchanged, so the operator's edits survive. See [ConfigActivator] for the rules of this package.
+public final class FileActivator implements BundleActivator, Callable<Boolean> {
+    /// `PROPERTY/PATH`, where the property names a directory.
+    public static final String NAME_HEADER = "Karaf-Config-File";
+    public static final String FILE = "OSGI-INF/configfile";
+
+    private static final Logger LOG = System.getLogger(FileActivator.class.getName());
+    private static final String PATH = "karaf.config.file";
+    private static final int DELIVERY_SECONDS = 15;
+
+    private String name;
+    private Path file;
+    private Path original;
+    private byte[] content;
+    private boolean override;
+    private ServiceRegistration<?> supplier;
+
+    @Override
+    public void start(BundleContext context) throws IOException, InterruptedException {
+        var headers = context.getBundle().getHeaders("");
+        // Interned, so that it is the lock of all bundles for this file.
+        name = headers.get(NAME_HEADER).intern();
+        String[] parts = name.split("/", 2);
+        file = Path.of(KarafHome.property(context, parts[0]), parts[1]);
+        String id =
+                UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)).toString();
+        original = Path.of(context.getProperty("mycelium.home"), "data", "configfiles", id);
+        content = KarafHome.entry(context, FILE);
+        override = "override".equals(headers.get(ConfigActivator.MODE_HEADER));
+        String pid = parts[1].replaceFirst("\\.cfg$", "").replace('-', '~');
+        var delivered = new CountDownLatch(1);
+        ServiceRegistration<?> listener = context.registerService(
+                ConfigurationListener.class,
+                event -> {
+                    if (pid.equals(event.getPid().replace('-', '~'))) {
+                        delivered.countDown();
+                    }
+                },
+                null);
+        boolean isWritten;
+        synchronized (name) {
+            isWritten = call();
+            supplier = context.registerService(Callable.class, this, new Hashtable<>(Map.of(PATH, name)));
+        }
+        // The feature's bundles start next, and some read their configuration only once.
+        if (isWritten
+                && name.matches("karaf\\.etc/[^/]+\\.cfg")
+                && !delivered.await(DELIVERY_SECONDS, TimeUnit.SECONDS)) {
+            LOG.log(Level.WARNING, "{0} has not become a configuration; `node health` shows why", file);
+        }
+        listener.unregister();
+    }
+
+    /// Writes the file, unless it is the operator's.
+    ///
+    /// @return whether it was written
+    @Override
+    public Boolean call() throws IOException {
+        boolean isNew = !has(original, content);
+        if (has(file, content)) {
+            if (isNew && Files.exists(original)) {
+                write(original);
+            }
+            return false;
+        }
+        if (Files.exists(file) && !isUnchanged()) {
+            if (!override || !isNew) {
+                LOG.log(Level.INFO, "{0} differs from the file of its feature, and stays", file);
+                return false;
+            }
+            Path kept = file.resolveSibling(file.getFileName() + ".edited");
+            for (int i = 2; Files.exists(kept); i++) {
+                kept = file.resolveSibling(file.getFileName() + ".edited" + i);
+            }
+            Files.copy(file, kept);
+            LOG.log(Level.WARNING, "a feature overrides {0}; the earlier content is in {1}", file, kept);
+        }
+        // A crash between these two leaves no file, or the feature's earlier one, which then counts as edited.
+        write(original);
+        write(file);
+        return true;
+    }
+
+    private boolean isUnchanged() throws IOException {
+        return Files.exists(original) && has(file, Files.readAllBytes(original));
+    }
+
+    private static boolean has(Path path, byte[] bytes) throws IOException {
+        return Files.isRegularFile(path)
+                && Files.size(path) == bytes.length
+                && Arrays.equals(Files.readAllBytes(path), bytes);
+    }
+
+    private void write(Path path) throws IOException {
+        Path temporary = Files.createTempFile(Files.createDirectories(path.getParent()), ".", ".tmp");
+        try {
+            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
+    }
+
+    @Override
+    public void stop(BundleContext context) throws Exception {
+        synchronized (name) {
+            supplier.unregister();
+            if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING) {
+                return;
+            }
+            for (ServiceReference<?> other : context.getServiceReferences(Callable.class, "(" + PATH + "=*)")) {
+                if (name.equals(other.getProperty(PATH))
+                        && context.getService(other) instanceof Callable<?> successor) {
+                    successor.call();
+                    return;
+                }
+            }
+            if (isUnchanged()) {
+                Files.delete(file);
+            }
+            if (!Files.exists(file)) {
+                Files.deleteIfExists(original);
+            }
+        }
+    }
+}
