@@ -112,7 +112,9 @@ final class Elements {
         reader.setNestingLimit(MAX_DEPTH);
         try {
             Element root = value(reader, "features", "", origin);
-            reader.peek();
+            if (reader.peek() != JsonToken.END_DOCUMENT) {
+                throw invalid(position(reader, origin), "text follows the features");
+            }
             return root;
         } catch (IOException | IllegalStateException e) {
             String why = JSON_LINE.matcher(e.getMessage()).replaceFirst("");

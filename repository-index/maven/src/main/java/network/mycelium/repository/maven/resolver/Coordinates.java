@@ -33,7 +33,7 @@ public record Coordinates(Artifact artifact, String repository) {
             throw invalid(source);
         }
         int typeAt = slashes ? 3 : 2;
-        String version = slashes ? parts[2].replaceFirst("^LATEST$", "[0,)") : parts[parts.length - 1];
+        String version = slashes ? parts[2].replaceFirst("^(LATEST|RELEASE)$", "[0,)") : parts[parts.length - 1];
         String type = parts.length > 3 && !parts[typeAt].matches("|bundle") ? parts[typeAt] : "jar";
         String classifier = parts.length > 4 ? parts[typeAt + 1] : "";
         if (!isName(parts[0])

@@ -72,11 +72,7 @@ final class FeatureScope {
         for (List<Resource> met = metConditionals(used); !met.isEmpty(); met = metConditionals(used)) {
             met.forEach(this::include);
         }
-        for (Resource feature : features.values()) {
-            for (Requirement dependency : FeatureManifest.requirements(feature, FeatureManifest.DEPENDENCY)) {
-                provider(dependency).ifPresent(optional -> offer(optional, optional));
-            }
-        }
+        features.values().forEach(this::offerDependencies);
         Set<Resource> visited = new HashSet<>();
         features.values().forEach(feature -> promoteSoleProviders(feature, visited));
     }
@@ -135,6 +131,13 @@ final class FeatureScope {
             }
         }
         nested(feature).forEach(inner -> offer(inner, owner));
+        offerDependencies(feature);
+    }
+
+    private void offerDependencies(Resource feature) {
+        for (Requirement dependency : FeatureManifest.requirements(feature, FeatureManifest.DEPENDENCY)) {
+            provider(dependency).ifPresent(optional -> offer(optional, optional));
+        }
     }
 
     private List<Resource> metConditionals(Set<String> used) {

@@ -62,15 +62,14 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     @Override
     public void start(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
         context = bundleContext;
-        // Interned, so that it is the lock of all bundles for this PID.
-        pid = context.getBundle().getHeaders("").get(PID_HEADER).intern();
+        pid = context.getBundle().getHeaders("").get(PID_HEADER);
         ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);
         if (reference == null) {
             throw new IllegalStateException("The feature has a configuration, but Configuration Admin is not running.");
         }
         admin = context.getService(reference);
         Map<String, Object> values = ConfigValues.read(context);
-        synchronized (pid) {
+        synchronized (lock()) {
             plugin(REMOVE_RANKING, this::removeDefaults);
             plugin(FILL_RANKING, properties -> fill(properties, defaults()));
             supplier = context.registerService(
@@ -112,7 +111,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     private List<ServiceReference<ConfigurationListener>> suppliers() {
         try {
             return context.getServiceReferences(ConfigurationListener.class, "(%s=%s)".formatted(PID, pid)).stream()
-                    .sorted(Comparator.comparing((ServiceReference<?> one) -> -(Integer) one.getProperty(PRIORITY))
+                    .sorted(Comparator.comparingInt((ServiceReference<?> one) -> -(Integer) one.getProperty(PRIORITY))
                             .thenComparing(Comparator.reverseOrder()))
                     .toList();
         } catch (InvalidSyntaxException e) {
@@ -194,7 +193,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         if (!pid.equals(event.getPid())) {
             return;
         }
-        synchronized (pid) {
+        synchronized (lock()) {
             try {
                 if (supplier != null) {
                     store();
@@ -208,10 +207,15 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
 
     @Override
     public void stop(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
-        synchronized (pid) {
+        synchronized (lock()) {
             supplier.unregister();
             supplier = null;
             store();
         }
+    }
+
+    /// The same object in all bundles for this PID, although each has its own copy of this class.
+    private Object lock() {
+        return pid.intern();
     }
 }

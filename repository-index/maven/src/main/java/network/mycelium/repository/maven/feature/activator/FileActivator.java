@@ -44,8 +44,7 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
     @Override
     public void start(BundleContext context) throws IOException, InterruptedException {
         var headers = context.getBundle().getHeaders("");
-        // Interned, so that it is the lock of all bundles for this file.
-        name = headers.get(NAME_HEADER).intern();
+        name = headers.get(NAME_HEADER);
         String[] parts = name.split("/", 2);
         file = Path.of(KarafHome.property(context, parts[0]), parts[1]);
         String id =
@@ -64,7 +63,7 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
                 },
                 null);
         boolean isWritten;
-        synchronized (name) {
+        synchronized (lock()) {
             isWritten = call();
             supplier = context.registerService(Callable.class, this, new Hashtable<>(Map.of(PATH, name)));
         }
@@ -129,7 +128,7 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
 
     @Override
     public void stop(BundleContext context) throws Exception {
-        synchronized (name) {
+        synchronized (lock()) {
             supplier.unregister();
             if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING) {
                 return;
@@ -148,5 +147,10 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
                 Files.deleteIfExists(original);
             }
         }
+    }
+
+    /// The same object in all bundles for this file, although each has its own copy of this class.
+    private Object lock() {
+        return name.intern();
     }
 }
