@@ -14,6 +14,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
+    <dependency><groupId>org.apache.karaf.jaas</groupId><artifactId>org.apache.karaf.jaas.boot</artifactId><version>4.4.10</version><scope>provided</scope><exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.felix</groupId><artifactId>org.apache.felix.framework</artifactId><scope>provided</scope></dependency>
@@ -30,12 +31,13 @@
             <goals><goal>unpack</goal></goals>
             <configuration>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
-              <includes>network/mycelium/files/*,network/mycelium/backup/*,network/mycelium/support/crypto/*,network/mycelium/support/deadline/*,network/mycelium/node/text/TextFile*</includes>
+              <includes>network/mycelium/files/*,network/mycelium/backup/*,network/mycelium/support/crypto/*,network/mycelium/support/deadline/*,network/mycelium/node/text/TextFile*,org/apache/karaf/**</includes>
               <artifactItems>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>files</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>support</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>backup</artifactId></artifactItem>
                 <artifactItem><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></artifactItem>
+                <artifactItem><groupId>org.apache.karaf.jaas</groupId><artifactId>org.apache.karaf.jaas.boot</artifactId></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

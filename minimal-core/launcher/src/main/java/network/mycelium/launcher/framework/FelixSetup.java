@@ -49,7 +49,7 @@ final class FelixSetup {
         Map<String, String> config = new HashMap<>();
         config.put(Constants.FRAMEWORK_STORAGE, storage.toString());
         config.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(startLevel));
-        config.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, JrePackages.VERSIONED);
+        config.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, JrePackages.VERSIONED + "," + JrePackages.JAAS);
         config.put(Constants.FRAMEWORK_BOOTDELEGATION, JrePackages.BOOT_DELEGATION);
         // A bundle that would not stop stays until the node restarts; its successor may have the same name and
         // version.

@@ -11,6 +11,9 @@ final class JrePackages {
             + "javax.transaction.xa;version=1.2,"
             + "javax.transaction.xa;version=1.3";
 
+    /// The launcher contains these, because JAAS loads a login module through any thread's context class loader.
+    static final String JAAS = "org.apache.karaf.jaas.boot;org.apache.karaf.jaas.boot.principal;version=4.4.10";
+
     /// The JRE's classes of these packages need no import, and win over a bundle's copy. The JRE loads `sun` and
     /// `com.sun` classes through the context class loader. `javax.sql` refers to the JRE's `javax.transaction.xa`.
     /// Events of Jdbi are classes of the flight recorder.

@@ -9,19 +9,24 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceFactory;
 import org.osgi.framework.ServiceRegistration;
 
-/// Lets the JAXB API find its implementation, and registers the MBean server.
+/// Lets the JAXB API find its implementation, repairs Aries Proxy, and registers the MBean server.
 public final class BaseActivator implements BundleActivator {
     /// JAXB asks it if the context class loader has no implementation.
     private final Activator locator = new Activator();
 
+    private AriesProxyRepair repair;
+
     @Override
     public void start(BundleContext context) throws Exception {
         locator.start(context);
+        repair = new AriesProxyRepair(context);
+        repair.open();
         context.registerService(MBeanServer.class, new PlatformServer(), null);
     }
 
     @Override
     public void stop(BundleContext context) throws Exception {
+        repair.close();
         locator.stop(context);
     }
 
