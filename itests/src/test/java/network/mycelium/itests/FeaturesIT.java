@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FeaturesIT {
     private static final String JAX_RS = "jakarta.ws.rs:jakarta.ws.rs-api:2.1.6";
+    private static final String CM = "org.osgi:org.osgi.service.cm:1.6.1";
 
     @TempDir
     Path temp;
@@ -122,6 +123,90 @@ class FeaturesIT {
 
     private static List<String> bundles(NodeProcess node) throws IOException {
         return node.send("felix:lb", "-s").ok().out().lines().toList();
+    }
+
+    /// Writes what Configuration Admin stores, and what it delivers, into the file `lamp` of the node's home.
+    private Path lamp() throws Exception {
+        return TestBundle.named("test.lamp", "1.0.0")
+                .add("Import-Package", "org.osgi.service.cm")
+                .activator("""
+                        var admin = context.getService(context.getServiceReference(org.osgi.service.cm.ConfigurationAdmin.class));
+                        Object stored = admin.getConfiguration("test.lamp", "?").getProperties().get("watts");
+                        org.osgi.service.cm.ManagedService lamp = values -> {
+                            try {
+                                java.nio.file.Files.writeString(
+                                        java.nio.file.Path.of(context.getProperty("mycelium.home"), "lamp"),
+                                        values == null ? "none" : (stored instanceof Integer) + " " + values.get("colour")
+                                                + " " + values.get("watts") + " " + values.get("shade"));
+                            } catch (java.io.IOException e) {
+                                throw new java.io.UncheckedIOException(e);
+                            }
+                        };
+                        context.registerService(org.osgi.service.cm.ManagedService.class, lamp,
+                                new java.util.Hashtable<>(java.util.Map.of("service.pid", "test.lamp")));
+                        """, "")
+                .compiledWith(
+                        MavenCentral.fetch(List.of(CM), temp.resolve("api")).get(CM))
+                .write(temp);
+    }
+
+    private void importLights(NodeProcess node, String version) throws Exception {
+        Files.writeString(temp.resolve("manual.txt"), "manual " + version);
+        Path features = Files.writeString(temp.resolve("lights.xml"), """
+                <features>
+                  <feature name="lamp" version="1"><bundle>%s</bundle>
+                    <config name="test.lamp">
+                      colour = "white"
+                      watts = I"40"
+                    </config>
+                  </feature>
+                  <feature name="lights" version="%s"><feature>lamp</feature>
+                    <config name="test.lamp">colour = ${no.such.property:-red}</config>
+                    <config name="test.lamp" append="true">{"colour": "grey", "shade": "silk"}</config>
+                    <configfile finalname="${karaf.data}/a/manual.txt" override="true">file:manual.txt</configfile>
+                  </feature>
+                </features>
+                """.formatted(lamp().toUri(), version));
+        node.send("network", "import", features.toString(), "--yes").ok();
+    }
+
+    private static void awaitLamp(NodeProcess node, String state) {
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(node.home.resolve("lamp")).hasContent(state));
+    }
+
+    @Test
+    void the_configurations_of_features_are_layered_and_leave_nothing_behind() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            importLights(node, "1");
+            node.send("component", "load", "lights").ok();
+            awaitLamp(node, "true red 40 silk");
+            node.send("network", "direct", "lamp", "--set", "test.lamp/colour=blue")
+                    .ok();
+            awaitLamp(node, "true blue 40 silk");
+            node.send("node", "config", "test.lamp", "watts=60").ok();
+            awaitLamp(node, "true blue 60 silk");
+            Files.delete(node.home.resolve("config/test.lamp.conf"));
+            awaitLamp(node, "true blue 40 silk");
+
+            Path manual = node.home.resolve("data/karaf/a/manual.txt");
+            assertThat(manual).hasContent("manual 1");
+            Files.writeString(manual, "mine");
+            importLights(node, "2");
+            node.send("component", "update", "lights").ok();
+            assertThat(manual).hasContent("manual 2");
+            assertThat(manual.resolveSibling("manual.txt.edited")).hasContent("mine");
+
+            node.send("component", "unload", "lights").ok();
+            awaitLamp(node, "true blue 40 null");
+            assertThat(manual).doesNotExist();
+            node.send("network", "undirect", "lamp").ok();
+            await().atMost(SOON).untilAsserted(() -> {
+                assertThat(bundles(node)).noneMatch(bundle -> bundle.contains("karaf"));
+                assertThat(node.send("node", "config").ok().out()).doesNotContain("test.lamp");
+            });
+        }
     }
 
     @Test

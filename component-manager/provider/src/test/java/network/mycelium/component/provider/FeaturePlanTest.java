@@ -130,6 +130,25 @@ class FeaturePlanTest {
     }
 
     @Test
+    void a_dependency_gives_way_to_a_copy_that_a_later_feature_cannot_do_without() throws Exception {
+        bench.publish(
+                        feature("cxf", "1.0.0", "core 1.0.0", "first 1.0.0;dependency=true"),
+                        feature("whiteboard", "1.0.0", "board 1.0.0", "second 1.0.0;dependency=true")
+                                .add(REQUIRE, nested("cxf")),
+                        feature("later", "1.0.0", "app 1.0.0").add(REQUIRE, nested("cxf")),
+                        exporter("first", "1.0.0", "api"),
+                        exporter("second", "1.0.0", "api").add(PROVIDE, "contract;uses:=api"),
+                        plain("core").header("Import-Package", "api"),
+                        plain("app").header("Import-Package", "api"),
+                        plain("board").header("Import-Package", "api").add(REQUIRE, "contract"))
+                .load("cxf")
+                .load("whiteboard");
+        assertThat(running()).containsExactly("board 1.0.0", "core 1.0.0", "second 1.0.0");
+        bench.change(Kind.UNLOAD, "whiteboard").load("later");
+        assertThat(source("app", "api")).isEqualTo(source("core", "api"));
+    }
+
+    @Test
     void the_base_comes_with_each_feature_and_is_the_last_choice_of_other_bundles() throws Exception {
         bench.publish(
                         exporter("base", "1.0.0", "log")

@@ -28,23 +28,22 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
     private final Goal goal;
     private final Renewal renewal;
     private final Set<Resource> flexible;
-    private final Set<Resource> adopting;
+    private final FeatureRefresh refresh;
     private final Optional<Moves> moves;
     private final Set<String> installed = new HashSet<>();
     /// The bundles of a rollback: digests by name and version.
     private final Map<String, String> earlier = new HashMap<>();
 
     /// @param flexible the installed bundles that may take any provider; the others have only those meant for them
-    /// @param adopting the installed bundles whose optional imports may get a first provider
     /// @param moves empty until the root is chosen
     CandidateRanking(
             Inventory now,
             Goal goal,
             Renewal renewal,
             Set<Resource> flexible,
-            Set<Resource> adopting,
+            FeatureRefresh refresh,
             Optional<Moves> moves) {
-        this.adopting = adopting;
+        this.refresh = refresh;
         this.now = now;
         this.goal = goal;
         this.renewal = renewal;
@@ -73,7 +72,9 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
 
     @Override
     public boolean isReplaceable(Resource present) {
-        return renewal.own().contains(present) || goal.cached().contains(present);
+        return renewal.own().contains(present)
+                || goal.cached().contains(present)
+                || refresh.displaced().contains(present);
     }
 
     private List<Capability> ranked(Requirement requirement, List<Capability> candidates) {
@@ -203,14 +204,15 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
         // Bundles that a rollback installs again give way only if the installed ones may.
         boolean strict = requirer instanceof BundleRevision ? !flexible.contains(requirer) : flexible.isEmpty();
         // The bundles of an updated feature are wired to what its new version lists.
-        boolean follows = renewal.replacesFeature()
-                && renewal.own().contains(requirer)
-                && goal.earlier().isEmpty();
+        boolean follows = refresh.free().contains(requirer)
+                || (renewal.replacesFeature()
+                        && renewal.own().contains(requirer)
+                        && goal.earlier().isEmpty());
         strict &= !follows;
         List<Capability> current = filter(all, c -> isLinked(links, Wires.key(c), c));
         if (current.isEmpty()) {
             current = filter(all, c -> c.getResource() == requirer || Resources.isCore(c.getResource()));
-            boolean isFree = Wires.isOptional(requirement) ? follows || adopting.contains(requirer) : !strict;
+            boolean isFree = Wires.isOptional(requirement) ? follows : !strict;
             return isFree ? concat(current, all) : current;
         }
         List<Resource> providers = current.stream().map(Capability::getResource).toList();

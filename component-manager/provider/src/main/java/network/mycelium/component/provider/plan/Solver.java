@@ -18,9 +18,6 @@ import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.RepositoryIndex.Ranking;
 import network.mycelium.repository.RepositoryIndex.Resolution;
 import network.mycelium.repository.RepositoryIndex.Unresolvable;
-import org.osgi.framework.Filter;
-import org.osgi.framework.namespace.PackageNamespace;
-import org.osgi.framework.wiring.BundleRevision;
 import org.osgi.resource.Capability;
 import org.osgi.resource.Requirement;
 import org.osgi.resource.Resource;
@@ -48,8 +45,7 @@ final class Solver {
     /// The installed bundles that the resolver takes as unresolved. They restart only if their wires change.
     private final Set<Resource> open = new LinkedHashSet<>();
 
-    /// The installed bundles of features whose optional imports the new bundles meet.
-    private final Set<Resource> adopting = new HashSet<>();
+    private FeatureRefresh refresh = FeatureRefresh.NONE;
     private final Consumer<String> progress;
     private Optional<Unresolvable> abandoned = Optional.empty();
     private int abandonments;
@@ -64,34 +60,14 @@ final class Solver {
 
     Result solve() throws Unresolvable {
         Result result = search();
-        if (!FeatureManifest.isFeature(result.root()) || !adopting.addAll(adopters(result.solution()))) {
+        if (FeatureManifest.isFeature(result.root()) && goal.earlier().isEmpty()) {
+            refresh = FeatureRefresh.of(result.solution());
+        }
+        if (refresh.free().isEmpty()) {
             return result;
         }
-        // As Karaf refreshes them: CXF, for one, supports Blueprint only if it was resolved with it.
-        open(adopting);
+        open(refresh.free());
         return attempt(Set.of()).orElse(result);
-    }
-
-    private List<BundleRevision> adopters(Solution solution) {
-        Set<String> listed = FeatureClosures.members(now.bundles(), _ -> true);
-        return now.bundles().stream()
-                .filter(bundle ->
-                        listed.contains(Resources.id(bundle)) && !renewal.own().contains(bundle))
-                .filter(bundle -> bundle.getRequirements(PackageNamespace.PACKAGE_NAMESPACE).stream()
-                        .filter(Wires::isOptional)
-                        .filter(optional -> !isMet(optional, solution.graph()))
-                        .anyMatch(optional -> solution.offered().keySet().stream()
-                                .anyMatch(added ->
-                                        !Resources.matching(optional, added).isEmpty())))
-                .toList();
-    }
-
-    private static boolean isMet(Requirement optional, DependencyGraph graph) {
-        Resource bundle = optional.getResource();
-        Filter filter = Resources.filter(optional);
-        return !Resources.matching(optional, bundle).isEmpty()
-                || graph.wires(bundle).stream()
-                        .anyMatch(wire -> filter.matches(wire.getCapability().getAttributes()));
     }
 
     private Result search() throws Unresolvable {
@@ -150,7 +126,7 @@ final class Solver {
         while (true) {
             Resolution alone = resolve(
                     List.of(goal.requirement()),
-                    new CandidateRanking(now, goal, renewal, flexible, adopting, Optional.empty()));
+                    new CandidateRanking(now, goal, renewal, flexible, refresh, Optional.empty()));
             Resource root = alone.roots().getFirst();
             Set<Resource> leaving = new HashSet<>(goal.outgoing());
             leaving.removeIf(old -> !goal.supersedes(root, old));
@@ -166,7 +142,7 @@ final class Solver {
     }
 
     private Result withDependents(Resource root, Moves moves, Set<Resource> flexible) throws Unresolvable {
-        var ranking = new CandidateRanking(now, goal, renewal, flexible, adopting, Optional.of(moves));
+        var ranking = new CandidateRanking(now, goal, renewal, flexible, refresh, Optional.of(moves));
         Set<Resource> required = new LinkedHashSet<>(renewal.roots());
         required.removeIf(bundle -> !open.contains(bundle) || !Resources.isResolved(bundle));
         while (true) {

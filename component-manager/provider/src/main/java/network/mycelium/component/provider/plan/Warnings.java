@@ -23,6 +23,8 @@ final class Warnings {
         Solution solution = result.solution();
         Set<Resource> chosen = solution.graph().closure(result.root());
         List<String> warnings = new ArrayList<>();
+        // A feature names the versions that it wants.
+        Set<String> listed = FeatureClosures.members(solution.now().bundles(), _ -> true);
         for (BundleRevision old : solution.now().bundles()) {
             String digest = solution.digest(old).orElseThrow();
             String users = users(next, digest);
@@ -32,7 +34,8 @@ final class Warnings {
             if (result.leaving().contains(old)) {
                 warnings.add("%s is still used by %s, which cannot move to %s"
                         .formatted(Resources.id(old), users, successor(old, chosen, result.root())));
-            } else if (chosen.stream().anyMatch(bundle -> Resources.isNewer(bundle, old))) {
+            } else if (!listed.contains(Resources.id(old))
+                    && chosen.stream().anyMatch(bundle -> Resources.isNewer(bundle, old))) {
                 warnings.add("%s is still used by %s; `component update %s` moves its users to the newer version"
                         .formatted(Resources.id(old), users, Resources.name(old)));
             }

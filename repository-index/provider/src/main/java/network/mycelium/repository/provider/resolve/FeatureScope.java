@@ -48,6 +48,8 @@ final class FeatureScope {
     private final Set<String> listedNames = new HashSet<>();
     /// The bundles and features that are installed only if something uses them.
     private final Set<String> dependencies = new HashSet<>();
+    /// The providers of their resolved bundles, even those that no feature lists any more.
+    private final Set<Resource> inUse = new HashSet<>();
     /// The feature with `dependency="true"` that comes with each of its bundles.
     private final Map<String, Resource> owners = new HashMap<>();
 
@@ -73,6 +75,12 @@ final class FeatureScope {
             met.forEach(this::include);
         }
         features.values().forEach(this::offerDependencies);
+        offers.request().wirings().forEach((bundle, wiring) -> {
+            if (contains(bundle)) {
+                wiring.getRequiredResourceWires(PackageNamespace.PACKAGE_NAMESPACE)
+                        .forEach(wire -> inUse.add(wire.getProvider()));
+            }
+        });
         Set<Resource> visited = new HashSet<>();
         features.values().forEach(feature -> promoteSoleProviders(feature, visited));
     }
@@ -198,7 +206,7 @@ final class FeatureScope {
         if (base.contains(id)) {
             return Standing.BASE;
         }
-        if (required.contains(id) || (dependencies.contains(id) && offers.isPresent(bundle))) {
+        if (required.contains(id) || inUse.contains(bundle) || (dependencies.contains(id) && isStaying(bundle))) {
             return Standing.REQUIRED;
         }
         return dependencies.contains(id) ? Standing.DEPENDENCY : Standing.OUTSIDE;
