@@ -2,6 +2,7 @@ package network.mycelium.launcher;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.List;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
@@ -23,6 +24,9 @@ import network.mycelium.launcher.verify.TrustedCore;
 /// [CoreFramework]: no class of the core is touched before.
 public final class NodeLauncher {
     private static final int MIN_CARRIERS = 4;
+    /// Identities, connections and digests stay with Java's providers when a bundle inserts its own before them.
+    private static final String OWN_ALGORITHMS = "Ed25519:SunEC, X25519:SunEC, XDH:SunEC, SHA-256:SUN,"
+            + " HmacSHA256:SunJCE, AES/GCM/NoPadding:SunJCE, ChaCha20-Poly1305:SunJCE, SSLContext.TLSv1.3:SunJSSE";
 
     private NodeLauncher() {}
 
@@ -57,6 +61,7 @@ public final class NodeLauncher {
         int carriers = Math.max(MIN_CARRIERS, Runtime.getRuntime().availableProcessors());
         System.getProperties().putIfAbsent("jdk.virtualThreadScheduler.parallelism", Integer.toString(carriers));
         System.getProperties().putIfAbsent("java.util.logging.manager", NodeLogManager.class.getName());
+        Security.setProperty("jdk.security.provider.preferred", OWN_ALGORITHMS);
         while (true) {
             try {
                 int exit = runInHome(options);

@@ -8,6 +8,8 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.SynchronousBundleListener;
+import org.osgi.framework.hooks.bundle.EventHook;
+import org.osgi.framework.hooks.weaving.WeavingHook;
 import org.osgi.framework.launch.Framework;
 
 /// Protects the node from the ordinary habits of loaded bundles. It is no defence against a malicious one, which is
@@ -18,6 +20,8 @@ public final class Isolation implements SynchronousBundleListener {
     private final BundleContext system;
     private final OwnBundles own;
     private final GuardedHookRegistry hooks;
+    /// Guarded by this.
+    private boolean hasForeignCode;
 
     private Isolation(BundleContext system) {
         this.system = system;
@@ -51,7 +55,16 @@ public final class Isolation implements SynchronousBundleListener {
         }
         own.changed();
         if (event.getType() == BundleEvent.RESOLVED && !own.contains(bundle)) {
+            guardAgainstForeignCode();
+        }
+    }
+
+    private synchronized void guardAgainstForeignCode() {
+        if (!hasForeignCode) {
+            hasForeignCode = true;
             hooks.hideServices();
+            system.registerService(EventHook.class, new JvmDefaults(own), null);
+            system.registerService(WeavingHook.class, new ExitWeaver(own), null);
         }
     }
 

@@ -9,6 +9,7 @@ import java.security.cert.CertificateFactory;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -32,7 +33,8 @@ public final class CertificateAuthorities {
     /// @throws IllegalArgumentException if the text has an invalid certificate, or none
     public static SSLSocketFactory sockets(String pem) {
         if (pem.isEmpty()) {
-            return (SSLSocketFactory) SSLSocketFactory.getDefault();
+            // The launcher keeps this default, unlike that of SSLSocketFactory, free of foreign settings.
+            return HttpsURLConnection.getDefaultSSLSocketFactory();
         }
         try {
             var store = KeyStore.getInstance(KeyStore.getDefaultType());
