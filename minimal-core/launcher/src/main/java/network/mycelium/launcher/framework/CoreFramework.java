@@ -19,8 +19,6 @@ import network.mycelium.launcher.cli.LaunchException;
 import network.mycelium.launcher.cli.Options;
 import network.mycelium.launcher.home.HomeFormat;
 import network.mycelium.launcher.home.NodeHome;
-import network.mycelium.launcher.isolation.Isolation;
-import network.mycelium.launcher.log.LogComponents;
 import network.mycelium.launcher.log.NodeLog;
 import network.mycelium.launcher.update.ProcessRestart;
 import network.mycelium.launcher.verify.CoreChoice;
@@ -114,13 +112,10 @@ public final class CoreFramework {
         // What a node that died left there would look like this one's.
         Files.deleteIfExists(control());
         storage.makeRoom();
-        Framework framework = FelixSetup.create(options, home, storage.folder(), core.highestLevel(), identity());
+        var felix = FelixSetup.create(options, home, storage.folder(), core.highestLevel(), identity());
+        Framework framework = felix.framework();
         try {
-            framework.init();
-            LogComponents.offer(framework);
-            core.install(framework.getBundleContext());
-            Isolation.protect(framework);
-            framework.getBundleContext().addBundleListener(new KarafLayout(home.dir()));
+            felix.init(core, home);
             storage.keepReserve();
             Runtime.getRuntime()
                     .addShutdownHook(new Thread(

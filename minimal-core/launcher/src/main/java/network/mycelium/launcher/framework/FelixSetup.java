@@ -9,6 +9,9 @@ import network.mycelium.launcher.cli.LaunchException;
 import network.mycelium.launcher.cli.Options;
 import network.mycelium.launcher.home.HomeReset;
 import network.mycelium.launcher.home.NodeHome;
+import network.mycelium.launcher.isolation.Isolation;
+import network.mycelium.launcher.log.LogComponents;
+import org.osgi.framework.BundleException;
 import org.osgi.framework.Constants;
 import org.osgi.framework.launch.Framework;
 import org.osgi.framework.launch.FrameworkFactory;
@@ -17,9 +20,22 @@ import org.osgi.framework.launch.FrameworkFactory;
 final class FelixSetup {
     private FelixSetup() {}
 
+    /// A framework that is not initialised yet.
+    record Created(Framework framework, FrameworkProperties settings) {
+        /// Installs the core, and all that the launcher adds to the framework.
+        void init(CoreBundles core, NodeHome home) throws BundleException {
+            framework.init();
+            LogComponents.offer(framework);
+            settings.offer(framework);
+            core.install(framework.getBundleContext());
+            Isolation.protect(framework);
+            framework.getBundleContext().addBundleListener(new KarafLayout(home.dir()));
+        }
+    }
+
     /// @param storage the framework's scratch directory, which is created
     /// @param more further framework properties
-    static Framework create(Options options, NodeHome home, Path storage, int startLevel, Map<String, String> more)
+    static Created create(Options options, NodeHome home, Path storage, int startLevel, Map<String, String> more)
             throws LaunchException {
         FrameworkFactory factory = ServiceLoader.load(FrameworkFactory.class)
                 .findFirst()
@@ -28,7 +44,7 @@ final class FelixSetup {
                         "No OSGi framework in " + options.dist().resolve("lib") + "."));
         Map<String, String> properties = properties(options, home, storage, startLevel);
         properties.putAll(more);
-        new KarafLayout(home.dir()).properties().forEach(System.getProperties()::putIfAbsent);
+        var settings = new FrameworkProperties(home.dir(), properties);
         Map<String, Object> all = new HashMap<>(properties);
         try {
             all.put(DataAreaCache.PROPERTY, new DataAreaCache(properties, home.path("data/bundles")));
@@ -42,7 +58,7 @@ final class FelixSetup {
         // The interface takes strings only; Felix takes its cache as an object.
         @SuppressWarnings("unchecked")
         Map<String, String> configuration = (Map<String, String>) (Map<String, ?>) all;
-        return factory.newFramework(configuration);
+        return new Created(factory.newFramework(configuration), settings);
     }
 
     private static Map<String, String> properties(Options options, NodeHome home, Path storage, int startLevel) {

@@ -4,6 +4,7 @@ import static java.time.temporal.ChronoUnit.HOURS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 import static network.mycelium.node.command.ValueType.KEY_VALUE;
 import static network.mycelium.node.command.ValueType.KEY_VALUES;
+import static network.mycelium.node.command.ValueType.PATH;
 import static network.mycelium.node.command.ValueType.SIZE_MIB;
 import static network.mycelium.node.command.ValueType.duration;
 import static network.mycelium.node.command.ValueType.integer;
@@ -93,6 +94,7 @@ public final class NetworkCommands implements CommandGroup {
                         duration(HOURS),
                         "Remove the directive after this many whole hours. Default: never")
                 .option("--set [PID/]KEY=VALUE...", KEY_VALUE, "A setting of the component")
+                .option("--set-file FILE...", PATH, "Settings from a Karaf file, PID.cfg or FACTORY-NAME.cfg")
                 .option("--from VERSIONS", "Roll out in waves from these versions, and roll back to them on failure")
                 .option("--canaries N", integer(0).orElse(1), "Number of nodes in the first wave")
                 .option("--wave PERCENT", integer(1, 100).orElse(25), "Share of the nodes in each later wave")
@@ -164,6 +166,14 @@ public final class NetworkCommands implements CommandGroup {
         };
     }
 
+    /// `--set` overrides a file's value.
+    private static Map<String, String> settings(Arguments arguments) {
+        Map<String, String> settings = new LinkedHashMap<>();
+        arguments.all("--set-file").forEach(file -> settings.putAll(CfgSettings.read(arguments.path(file))));
+        settings.putAll(settings(arguments.all("--set")));
+        return settings;
+    }
+
     /// What components are set to, each `KEY=VALUE`.
     static Map<String, String> settings(List<String> words) {
         Map<String, String> settings = new LinkedHashMap<>();
@@ -208,7 +218,7 @@ public final class NetworkCommands implements CommandGroup {
                 0,
                 Instant.EPOCH,
                 List.of(),
-                settings(arguments.all("--set")),
+                settings(arguments),
                 once(arguments));
         return InstanceOptions.with(asked, key.instance(), arguments);
     }

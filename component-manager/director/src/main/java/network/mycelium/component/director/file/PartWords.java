@@ -19,8 +19,8 @@ final class PartWords {
     private static final String COMPONENTS = "components";
     /// Given once for each value, which may have commas.
     private static final Set<String> REPEATED = Set.of("set", "rollback");
-    /// How a command is given, not what it says.
-    private static final Set<String> MANNER = Set.of("force", "dry-run");
+    /// How a command is given, not what it says. A state file cannot name a file of the node.
+    private static final Set<String> MANNER = Set.of("force", "dry-run", "set-file");
 
     private final Command command;
     private final List<String> options = new ArrayList<>();

@@ -63,6 +63,10 @@ public final class DescribedSettings {
                 .anyMatch(imports -> imports != null && imports.contains("org.osgi.service.cm"));
     }
 
+    boolean hasDirectUser() {
+        return anyManaged;
+    }
+
     /// By pid.
     Map<String, Metatype> all() {
         return described.byPid();
@@ -73,6 +77,9 @@ public final class DescribedSettings {
     /// @throws IllegalArgumentException if one is unknown, ambiguous or of another type
     public Map<String, String> qualified(Map<String, String> settings) {
         Map<String, Metatype> known = all();
+        if (settings.keySet().stream().anyMatch(key -> key.startsWith(SettingKey.FRAMEWORK + "/"))) {
+            known.put(SettingKey.FRAMEWORK, Metatype.OPEN);
+        }
         if (anyManaged) {
             settings.keySet().stream()
                     .filter(key -> key.contains("/"))

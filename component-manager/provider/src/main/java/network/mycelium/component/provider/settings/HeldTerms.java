@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import network.mycelium.component.DirectedComponents.Terms;
@@ -27,9 +28,9 @@ import org.osgi.framework.ServiceReference;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.cm.ConfigurationAdmin;
 
-/// What directives say of components on this node, on its disk and in Configuration Admin. Only settings that a bundle
-/// beyond the core takes hold, each of the described type; a bundle that comes has them before it starts. Safe
-/// from any thread.
+/// What directives say of components on this node, on its disk and in Configuration Admin. They apply to the
+/// bundles beyond the core and to framework properties, each with its described type; a bundle that comes has them
+/// before it starts. Thread-safe.
 public final class HeldTerms implements AutoCloseable {
     private static final Logger LOG = System.getLogger(HeldTerms.class.getName());
 
@@ -46,6 +47,10 @@ public final class HeldTerms implements AutoCloseable {
 
     private List<Terms> terms;
     private Map<String, Metatype> described = Map.of();
+    /// Whether one of those bundles may read a PID that it does not describe.
+    private boolean anyManaged;
+    /// Null until it is needed.
+    private Set<String> corePids;
     /// The bundles that say so, by their ids.
     private List<Long> describing = List.of();
 
@@ -190,6 +195,7 @@ public final class HeldTerms implements AutoCloseable {
             var all = new DescribedSettings();
             bundlesNow.forEach(all::add);
             described = all.all();
+            anyManaged = all.hasDirectUser();
             describing = ids;
         }
         return described;
@@ -215,6 +221,9 @@ public final class HeldTerms implements AutoCloseable {
                                         one,
                                         "%s is set by what is directed of %s".formatted(text, owner.component()));
                             }
+                        } else if (key.pid().equals(SettingKey.FRAMEWORK)) {
+                            values.computeIfAbsent(key.pid(), _ -> new HashMap<>())
+                                    .put(key.key(), value);
                         } else if (described.containsKey(key.describedPid())) {
                             Object typed = Setting.property(SettingKey.value(key.in(described), value));
                             values.computeIfAbsent(key.pid(), pid -> new HashMap<>())
@@ -222,6 +231,11 @@ public final class HeldTerms implements AutoCloseable {
                             // An older node may have signed it. The component gets it, and decides how to fail.
                             key.in(described).check(value);
                         } else {
+                            // Blueprint reads its configuration before it registers the service that names the PID.
+                            if (anyManaged && !isOfTheNode(key) && !Metatype.isReserved(key.key())) {
+                                values.computeIfAbsent(key.pid(), _ -> new HashMap<>())
+                                        .put(key.key(), value);
+                            }
                             add(nowhere, one, "nothing that it has loaded here has settings " + key.describedPid());
                         }
                     } catch (IllegalArgumentException e) {
@@ -234,6 +248,15 @@ public final class HeldTerms implements AutoCloseable {
             unknown = nowhere;
             layers.hold(values);
         }
+    }
+
+    private boolean isOfTheNode(SettingKey key) {
+        if (corePids == null) {
+            var core = new DescribedSettings();
+            Arrays.stream(context.getBundles()).filter(isOfComponent.negate()).forEach(core::add);
+            corePids = core.all().keySet();
+        }
+        return key.isOfProduct() || corePids.contains(key.describedPid());
     }
 
     private static void add(Map<String, List<String>> to, Terms one, String problem) {

@@ -14,6 +14,9 @@ import org.osgi.framework.InvalidSyntaxException;
 ///
 /// @param pid with its `~NAME`
 record SettingKey(String pid, String key) {
+    /// Framework and system properties, which any directive may carry. The node bundle applies them.
+    static final String FRAMEWORK = "network.mycelium.framework";
+
     /// @throws IllegalArgumentException if there is no pid in it
     static SettingKey parse(String text) {
         int slash = text.indexOf('/');
@@ -30,6 +33,11 @@ record SettingKey(String pid, String key) {
 
     boolean isOfFactory() {
         return pid.contains("~");
+    }
+
+    /// Whether the PID belongs to the core or a bundled component.
+    boolean isOfProduct() {
+        return pid.startsWith("network.mycelium.") || pid.startsWith("org.apache.felix.scr.");
     }
 
     @Override

@@ -118,6 +118,9 @@ class UndescribedSettingsTest {
             assertThat(framework.listen("core")).doesNotContain(Map.of("colour", "red"));
             Bundle bundle = framework.context.installBundle("component:a", jar(imports, Map.of()));
             bundle.start();
+            assertThat(framework.configured("managed"))
+                    .as("for Blueprint, which reads it before it registers the service")
+                    .contains(Map.of("colour", "red"));
             bundle.getBundleContext()
                     .registerService(
                             ManagedService.class, properties -> {}, new Hashtable<>(Map.of("service.pid", "managed")));

@@ -1,6 +1,7 @@
 package network.mycelium.node.provider.health;
 
 import java.io.IOException;
+import java.util.List;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.provider.settings.SettingProblem;
 import network.mycelium.node.provider.settings.Settings;
@@ -20,8 +21,10 @@ public final class SettingsCheck implements HealthCheck {
 
     @Override
     public Finding look() throws IOException {
+        List<String> ignored = settings.ignored();
         return new Finding(
-                settings.all().size() + " files hold",
+                settings.all().size() + " files hold"
+                        + (ignored.isEmpty() ? "" : "; not read as settings: " + String.join(", ", ignored)),
                 settings.problems().stream().map(SettingsCheck::problem).toList());
     }
 

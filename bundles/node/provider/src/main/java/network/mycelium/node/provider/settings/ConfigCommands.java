@@ -71,6 +71,9 @@ public final class ConfigCommands implements CommandGroup {
         if (!arguments.has("--json")) {
             // The table has room for the beginning only.
             settings.problems(pid).forEach(problem -> out.println("problem: " + problem.text()));
+            if (pid.isEmpty()) {
+                held.ignored().forEach(file -> out.println("not read as settings: " + file));
+            }
             reports.forEach(report -> report.unusable().forEach((setting, why) -> {
                 if (pid.isEmpty() || setting.startsWith(pid + "/")) {
                     out.println("problem: %s: %s".formatted(setting, why));

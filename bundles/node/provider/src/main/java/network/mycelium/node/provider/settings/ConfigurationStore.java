@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Dictionary;
 import java.util.Enumeration;
 import java.util.Hashtable;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,11 +81,7 @@ public final class ConfigurationStore implements PersistenceManager, Configurati
     /// What programs have set, by pid, with lists in place of arrays.
     Map<String, Map<String, Object>> all() {
         Map<String, Map<String, Object>> all = new TreeMap<>();
-        stored.forEach((pid, properties) -> {
-            Map<String, Object> values = values(map(properties));
-            values.replaceAll((key, value) -> listed(value));
-            all.put(pid, values);
-        });
+        stored.forEach((pid, properties) -> all.put(pid, copy(listed(values(map(properties))))));
         return all;
     }
 
@@ -181,7 +178,14 @@ public final class ConfigurationStore implements PersistenceManager, Configurati
         return map;
     }
 
-    private static Object listed(Object value) {
+    /// With lists in place of arrays, so that values can be compared and shown.
+    static Map<String, Object> listed(Map<String, Object> values) {
+        Map<String, Object> listed = new LinkedHashMap<>(values);
+        listed.replaceAll((key, value) -> asList(value));
+        return listed;
+    }
+
+    private static Object asList(Object value) {
         return value.getClass().isArray()
                 ? IntStream.range(0, Array.getLength(value))
                         .mapToObj(i -> Array.get(value, i))

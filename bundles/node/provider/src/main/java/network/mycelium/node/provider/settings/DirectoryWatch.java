@@ -26,8 +26,8 @@ final class DirectoryWatch implements AutoCloseable {
     private final Path directory;
     private final Duration resting;
     private final Callable<Boolean> reader;
-    private final ControlLoop loop =
-            ControlLoop.adaptive("settings", POLL, this::step).delayed();
+    private final String name;
+    private final ControlLoop loop;
 
     /// Guarded by this. Created by the first pass, so that the boot does not wait for it.
     private WatchService service;
@@ -35,7 +35,9 @@ final class DirectoryWatch implements AutoCloseable {
     /// @param directory need not exist
     /// @param resting the period for changes that nobody reports, as on a network file system
     /// @param reader returns false if it has to be called again in a second
-    DirectoryWatch(Path directory, Duration resting, Callable<Boolean> reader) {
+    DirectoryWatch(String name, Path directory, Duration resting, Callable<Boolean> reader) {
+        this.name = name;
+        this.loop = ControlLoop.adaptive(name, POLL, this::step).delayed();
         this.resting = resting;
         this.directory = directory.toAbsolutePath();
         this.reader = reader;
@@ -71,7 +73,7 @@ final class DirectoryWatch implements AutoCloseable {
             if (service == null) {
                 WatchService created = directory.getFileSystem().newWatchService();
                 service = created;
-                Thread.ofVirtual().name("settings watch").start(() -> follow(created));
+                Thread.ofVirtual().name(name + " watch").start(() -> follow(created));
             }
             // The directory itself may be created or replaced.
             directory.getParent().register(service, ENTRY_CREATE, ENTRY_DELETE);

@@ -81,6 +81,10 @@ public final class NodeSettings {
                                 directed.getOrDefault(name, ""),
                                 "",
                                 "DS component property"));
+        new TreeSet<>(set.keySet())
+                .stream()
+                        .filter(name -> !described.get().declares(name))
+                        .forEach(name -> table.row(name, set.get(name), "", "", "not described"));
         problems.forEach(problem -> table.row("line " + problem.line(), "", "", "", problem.problem()));
         return table;
     }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.UnaryOperator;
 import network.mycelium.node.setting.Metatype;
@@ -33,9 +34,9 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// The settings of this node's components: files `config/PID.conf` of the home, which people may edit at any time. They
-/// hold from this bundle's start on, before any component that has settings starts, and from some two seconds after a
-/// change on. They are laid over what programs have set, see [ConfigurationStore].
+/// The settings of this node's components: files `config/PID.conf` and `PID.cfg` of the home, which people may edit at
+/// any time. They apply before any component that has settings starts, and about two seconds after a change. They are
+/// laid over what programs have set, see [ConfigurationStore].
 ///
 /// A line that is wrong is told in the log and by [#problems], and counts as not written; no file is ever changed for
 /// it. Threads: all methods may be called by any.
@@ -47,6 +48,8 @@ public final class Settings {
     private final ConfigurationAdmin configurations;
     private final ConfigurationStore store;
     private final SettingsFolder folder;
+    private final KarafFolder karaf;
+    private final DeployWatch deploy;
     private final SynchronousBundleListener bundles = this::changed;
     private final DirectoryWatch watch;
     private final ReentrantLock lock = new ReentrantLock();
@@ -63,6 +66,9 @@ public final class Settings {
     /// Read by bundle events too, which must not wait.
     private volatile List<SettingProblem> problems = List.of();
 
+    /// Whether the properties that `${...}` refers to have changed.
+    private final AtomicBoolean stale = new AtomicBoolean();
+
     @Activate
     public Settings(
             BundleContext context, @Reference ConfigurationAdmin configurations, @Reference ConfigurationStore store) {
@@ -71,7 +77,9 @@ public final class Settings {
         this.configurations = configurations;
         Path directory = Path.of(context.getProperty("mycelium.home"), "config");
         this.folder = new SettingsFolder(directory);
-        this.watch = new DirectoryWatch(directory, Duration.ofSeconds(15), this::poll);
+        this.karaf = new KarafFolder(directory, context::getProperty);
+        this.deploy = new DeployWatch(context, directory.resolveSibling("deploy"));
+        this.watch = new DirectoryWatch("settings", directory, Duration.ofSeconds(15), this::poll);
         apply();
         context.addBundleListener(bundles);
         watch.start();
@@ -80,6 +88,7 @@ public final class Settings {
     @Deactivate
     void deactivate() {
         watch.close();
+        deploy.close();
         context.removeBundleListener(bundles);
     }
 
@@ -89,7 +98,7 @@ public final class Settings {
         try {
             Map<String, Map<String, Object>> all = store.all();
             applied.forEach((pid, values) ->
-                    all.computeIfAbsent(pid, none -> new LinkedHashMap<>()).putAll(values));
+                    all.computeIfAbsent(pid, none -> new LinkedHashMap<>()).putAll(ConfigurationStore.listed(values)));
             return all;
         } finally {
             lock.unlock();
@@ -105,7 +114,7 @@ public final class Settings {
         try {
             Configuration[] all = configurations.listConfigurations(null);
             for (Configuration one : all == null ? new Configuration[0] : all) {
-                Dictionary<String, Object> holds = one.getProcessedProperties(null);
+                Dictionary<String, Object> holds = Placeholders.unreplaced(() -> one.getProcessedProperties(null));
                 Map<String, Object> more = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
                 Collections.list(holds.keys()).stream()
                         .filter(key -> !key.startsWith("service."))
@@ -127,9 +136,22 @@ public final class Settings {
         return read().problems();
     }
 
+    /// The files in `config/` that are not read as settings.
+    public List<String> ignored() {
+        return karaf.ignored();
+    }
+
+    /// Has the `.cfg` files read again, without waiting for it.
+    void substituteAgain() {
+        stale.set(true);
+        watch.wake();
+    }
+
     /// Which settings the installed bundles have, by pid.
     public Map<String, Metatype> described() {
-        return InstalledSettings.of(context.getBundles());
+        Map<String, Metatype> all = new TreeMap<>(InstalledSettings.of(context.getBundles()));
+        all.put(FrameworkSettings.PID, Metatype.OPEN);
+        return all;
     }
 
     /// The pids to offer: every DS component has one, but few take settings without describing them.
@@ -185,10 +207,11 @@ public final class Settings {
     ///
     /// @return whether all is applied and told, so that only another change needs a look
     boolean poll() throws IOException {
+        deploy.startIfUsed();
         lock.lock();
         try {
             Map<String, String> now = folder.stamps();
-            if (now.equals(seen) && !now.equals(done)) {
+            if (now.equals(seen) && (stale.getAndSet(false) || !now.equals(done))) {
                 apply();
                 done = now;
             }
@@ -203,12 +226,15 @@ public final class Settings {
     /// What the files say now.
     ///
     /// @param values by pid
-    private record Content(Map<String, Map<String, Object>> values, List<SettingProblem> problems) {
+    /// @param ofKaraf the PIDs that have a `.cfg` file, which is a configuration even without values
+    private record Content(
+            Map<String, Map<String, Object>> values, Set<String> ofKaraf, List<SettingProblem> problems) {
         /// A file that is unreadable at the moment keeps its previous settings.
         boolean isUnreadable(String pid) {
             return problems.stream()
+                    .filter(p -> !p.unknownPid())
                     .anyMatch(p ->
-                            p.line() == 0 && (p.pid().equals(pid) || p.pid().isEmpty()));
+                            p.line() == 0 && (p.pid().equals(pid) || (p.pid().isEmpty() && !values.containsKey(pid))));
         }
     }
 
@@ -217,11 +243,12 @@ public final class Settings {
         Map<String, SettingsFile> files = folder.read(found);
         // Reading the descriptions of all bundles takes time, which a boot without files does not spend.
         Map<String, Metatype> described = files.isEmpty() ? Map.of() : described();
-        Map<String, Map<String, Object>> values = new TreeMap<>();
+        Map<String, Map<String, Object>> values = karaf.read(found);
+        Set<String> ofKaraf = Set.copyOf(values.keySet());
         files.forEach((pid, file) -> {
             var known = Metatype.of(pid, described);
             CheckedSettings checked = CheckedSettings.of(file, known);
-            if (known.isEmpty()) {
+            if (known.isEmpty() && !ofKaraf.contains(pid)) {
                 found.add(new SettingProblem(
                         pid,
                         SettingsFolder.name(pid),
@@ -240,16 +267,27 @@ public final class Settings {
             checked.malformed()
                     .forEach(m ->
                             found.add(new SettingProblem(pid, SettingsFolder.name(pid), m.line(), m.problem(), false)));
-            values.put(pid, checked.values());
+            // `node config` edits the `.conf` file, so that one wins.
+            values.merge(pid, checked.values(), (cfg, conf) -> {
+                cfg.putAll(conf);
+                return cfg;
+            });
         });
-        return new Content(values, List.copyOf(found));
+        return new Content(values, ofKaraf, List.copyOf(found));
     }
 
     private void apply() {
         lock.lock();
         try {
             Content now = read();
-            now.values().forEach(this::hold);
+            now.values().forEach((pid, values) -> {
+                boolean isApplied = applied.containsKey(pid);
+                if (isApplied
+                        ? !now.isUnreadable(pid)
+                        : !values.isEmpty() || now.ofKaraf().contains(pid)) {
+                    hold(pid, values);
+                }
+            });
             List.copyOf(applied.keySet()).stream()
                     .filter(pid -> !now.values().containsKey(pid) && !now.isUnreadable(pid))
                     .forEach(this::forget);
@@ -261,7 +299,8 @@ public final class Settings {
     }
 
     private void hold(String pid, Map<String, Object> values) {
-        if (values.equals(applied.get(pid)) || (values.isEmpty() && !applied.containsKey(pid))) {
+        if (applied.containsKey(pid)
+                && ConfigurationStore.listed(values).equals(ConfigurationStore.listed(applied.get(pid)))) {
             return;
         }
         Map<String, Object> properties = new LinkedHashMap<>();

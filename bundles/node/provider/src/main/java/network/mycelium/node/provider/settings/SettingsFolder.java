@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.text.TextFile;
 
@@ -36,7 +37,7 @@ final class SettingsFolder {
     /// What tells that a file has changed, by file name.
     Map<String, String> stamps() throws IOException {
         Map<String, String> stamps = new TreeMap<>();
-        for (Path file : files()) {
+        for (Path file : files(SUFFIX, KarafFile.SUFFIX)) {
             try {
                 var seen = Files.readAttributes(file, BasicFileAttributes.class);
                 stamps.put(
@@ -49,11 +50,11 @@ final class SettingsFolder {
         return stamps;
     }
 
-    private List<Path> files() throws IOException {
+    private List<Path> files(String... suffixes) throws IOException {
         List<Path> files = new ArrayList<>();
         try (DirectoryStream<Path> found = Files.newDirectoryStream(
                 folder,
-                file -> file.getFileName().toString().endsWith(SUFFIX)
+                file -> Stream.of(suffixes).anyMatch(file.getFileName().toString()::endsWith)
                         && !file.getFileName().toString().startsWith("."))) {
             found.forEach(files::add);
         } catch (NoSuchFileException e) {
@@ -78,10 +79,10 @@ final class SettingsFolder {
     }
 
     private void read(Map<String, SettingsFile> read, List<SettingProblem> problems) throws IOException {
-        List<Path> files = files();
+        List<Path> files = files(SUFFIX);
         for (Path file : files.subList(0, Math.min(files.size(), MAX_FILES))) {
             String pid = pid(file);
-            if (!PID.matcher(pid).matches()) {
+            if (!isPid(pid)) {
                 problems.add(whole(pid, "its name is no pid; it must be PID.conf, as network.mycelium.libp2p.conf"));
                 continue;
             }
@@ -123,6 +124,10 @@ final class SettingsFolder {
         return new SettingProblem(pid, name(pid), 0, problem, false);
     }
 
+    static boolean isPid(String text) {
+        return PID.matcher(text).matches();
+    }
+
     /// How people find the file of a pid.
     static String name(String pid) {
         return "config/" + pid + SUFFIX;
@@ -133,7 +138,7 @@ final class SettingsFolder {
     /// @throws IllegalArgumentException if the pid is none, or the change is wrong: then nothing is written
     /// @throws IOException if it cannot be written; then it is as it was
     void edit(String pid, UnaryOperator<SettingsFile> change) throws IOException {
-        if (!PID.matcher(pid).matches()) {
+        if (!isPid(pid)) {
             throw new IllegalArgumentException(
                     "'" + pid + "' is no pid: it takes letters, digits, dots, dashes and ~, 200 at most.");
         }

@@ -33,6 +33,10 @@ public final class StoreActivator implements BundleActivator {
                 },
                 store,
                 new Hashtable<>(Map.of(PersistenceManager.PROPERTY_NAME, NAME)));
+        context.registerService(
+                ConfigurationPlugin.class,
+                new Placeholders(Path.of(context.getProperty("mycelium.home"), "config"), context::getProperty),
+                new Hashtable<>(Map.of(ConfigurationPlugin.CM_RANKING, Placeholders.RANKING)));
         var admin = new ServiceTracker<>(context, ConfigurationAdmin.class, null);
         admin.open();
         try {

@@ -19,7 +19,7 @@ class DirectoryWatchTest {
     void it_polls_while_a_change_could_go_unreported_or_is_not_applied() throws Exception {
         Path config = Files.createDirectory(home.resolve("config"));
         boolean[] settled = {true};
-        try (var watch = new DirectoryWatch(config, Duration.ofDays(1), () -> settled[0])) {
+        try (var watch = new DirectoryWatch("settings", config, Duration.ofDays(1), () -> settled[0])) {
             assertThat(watch.pass()).isEqualTo(Duration.ofDays(1));
 
             settled[0] = false;
@@ -37,7 +37,7 @@ class DirectoryWatchTest {
         Path config = home.resolve("config");
         var reads = new Semaphore(0);
         // The periodic read would come too late for the test.
-        try (var watch = new DirectoryWatch(config, Duration.ofDays(1), () -> {
+        try (var watch = new DirectoryWatch("settings", config, Duration.ofDays(1), () -> {
             reads.release();
             return true;
         })) {
