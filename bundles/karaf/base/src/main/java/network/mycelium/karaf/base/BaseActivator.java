@@ -3,6 +3,7 @@ package network.mycelium.karaf.base;
 import java.lang.management.ManagementFactory;
 import javax.management.MBeanServer;
 import org.glassfish.hk2.osgiresourcelocator.Activator;
+import org.glassfish.hk2.osgiresourcelocator.ResourceFinder;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
@@ -28,6 +29,8 @@ public final class BaseActivator implements BundleActivator {
     public void stop(BundleContext context) throws Exception {
         repair.close();
         locator.stop(context);
+        // The locator leaves this set, and would then refuse to start again.
+        ResourceFinder.reset();
     }
 
     /// The server takes time and memory, so the first user creates it.
