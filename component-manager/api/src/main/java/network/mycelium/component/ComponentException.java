@@ -33,7 +33,8 @@ public final class ComponentException extends Exception {
     }
 
     public ComponentException(Kind kind, String message, Throwable cause) {
-        super(message, cause);
+        // Messages end with a reason, which may have a full stop of its own.
+        super(message == null ? null : message.replaceFirst("(?<!\\.)\\.\\.$", "."), cause);
         this.kind = kind;
     }
 

@@ -38,6 +38,17 @@ public interface ComponentManager {
     /// @throws ComponentException STALE if something else changed since the plan was made: plan again
     void run(Plan plan, Progress progress) throws ComponentException;
 
+    /// Stops and starts a component's root bundle and the bundles that no other component uses, and waits until they
+    /// are ready. The versions and wires stay.
+    ///
+    /// @param spec a loaded component, or the symbolic name or ID of one bundle of a component
+    /// @throws ComponentException NOT_READY if they are not ready afterwards; they are then supervised as failed
+    /// @since 3.13
+    default void restart(String spec, Progress progress) throws ComponentException {
+        throw new ComponentException(
+                ComponentException.Kind.REFUSED, "This component manager cannot restart " + spec + ".");
+    }
+
     /// All components, in the order of their names.
     List<ComponentStatus> components();
 

@@ -34,6 +34,7 @@ import network.mycelium.component.state.StateBinding;
 /// @param spread how an instance's places lie to each other
 /// @param prefer members that an instance had better run on
 /// @param state whether an instance stores data on its nodes
+/// @param lifecycle the order of updates, and the checks, of a component as a whole
 public record Directive(
         String component,
         String versions,
@@ -51,12 +52,53 @@ public record Directive(
         Needs needs,
         Spread spread,
         List<Preference> prefer,
-        State state) {
+        State state,
+        Lifecycle lifecycle) {
     private static final Pattern INSTANCE = Pattern.compile("[a-z0-9]([a-z0-9.-]{0,61}[a-z0-9])?");
 
     public Directive {
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         prefer = List.copyOf(prefer);
+    }
+
+    /// With the default life cycle.
+    public Directive(
+            String component,
+            String versions,
+            Selector selector,
+            int count,
+            int priority,
+            Optional<Rollout> rollout,
+            Instant expires,
+            long sequence,
+            Instant issued,
+            List<String> signers,
+            Map<String, String> settings,
+            Once once,
+            String instance,
+            Needs needs,
+            Spread spread,
+            List<Preference> prefer,
+            State state) {
+        this(
+                component,
+                versions,
+                selector,
+                count,
+                priority,
+                rollout,
+                expires,
+                sequence,
+                issued,
+                signers,
+                settings,
+                once,
+                instance,
+                needs,
+                spread,
+                prefer,
+                state,
+                Lifecycle.DEFAULT);
     }
 
     /// Without a declaration of state.
@@ -347,9 +389,9 @@ public record Directive(
         }
     }
 
-    /// The same with other versions, for good.
+    /// The same with other versions, for good. The checks are dropped, because they may not fit those.
     public Directive at(String other) {
-        return with(other, Optional.empty(), settings);
+        return with(other, Optional.empty(), settings).with(other.equals(versions) ? lifecycle : lifecycle.unchecked());
     }
 
     /// The same with another rollout.
@@ -365,21 +407,28 @@ public record Directive(
     private Directive with(String range, Optional<Rollout> by, Map<String, String> set) {
         return new Directive(
                 component, range, selector, count, priority, by, expires, sequence, issued, signers, set, once,
-                instance, needs, spread, prefer, state);
+                instance, needs, spread, prefer, state, lifecycle);
+    }
+
+    /// The same with another life cycle.
+    public Directive with(Lifecycle other) {
+        return new Directive(
+                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
+                once, instance, needs, spread, prefer, state, other);
     }
 
     /// The same with another declaration of state.
     public Directive with(State other) {
         return new Directive(
                 component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, instance, needs, spread, prefer, other);
+                once, instance, needs, spread, prefer, other, lifecycle);
     }
 
     /// The same of an instance.
     public Directive of(String name, Needs takes, Spread over, List<Preference> preferred) {
         return new Directive(
                 component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, name, takes, over, preferred, state);
+                once, name, takes, over, preferred, state, lifecycle);
     }
 
     /// Whether an instance may have this name: as a part of a host's name, with dots, of 63 characters at most.

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Once;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.director.statement.Versions;
 
 /// What should be so with a component on this node.
@@ -19,6 +20,7 @@ import network.mycelium.component.director.statement.Versions;
 /// @param number of the directive; 0 if it is for a role
 /// @param settings what it is set to; empty to leave that as it is
 /// @param once whether at most one of it runs in the network
+/// @param order of an update
 record Assignment(
         String component,
         String versions,
@@ -27,7 +29,8 @@ record Assignment(
         String holder,
         long number,
         Optional<Map<String, String>> settings,
-        Once once) {
+        Once once,
+        UpdateOrder order) {
     enum Mode {
         /// It runs.
         RUN,
@@ -46,12 +49,13 @@ record Assignment(
                 "network directive " + directive.sequence(),
                 directive.sequence(),
                 mode == Mode.KEEP ? Optional.empty() : Optional.of(directive.settings()),
-                directive.once());
+                directive.once(),
+                directive.lifecycle().order());
     }
 
     /// The same, with settings as they are.
     Assignment withSettingsKept() {
-        return new Assignment(component, versions, mode, priority, holder, number, Optional.empty(), once);
+        return new Assignment(component, versions, mode, priority, holder, number, Optional.empty(), once, order);
     }
 
     static Assignment byRole(Versions.Spec spec, String role) {
@@ -63,11 +67,13 @@ record Assignment(
                 "network role " + role,
                 0,
                 Optional.of(Map.of()),
-                Once.NO);
+                Once.NO,
+                UpdateOrder.AUTOMATIC);
     }
 
     static Assignment kept(String component) {
-        return new Assignment(component, "", Mode.KEEP, 0, "network", 0, Optional.empty(), Once.NO);
+        return new Assignment(
+                component, "", Mode.KEEP, 0, "network", 0, Optional.empty(), Once.NO, UpdateOrder.AUTOMATIC);
     }
 
     /// The same with what instances need here: their components, which run for as long as one of them is here.
@@ -94,13 +100,22 @@ record Assignment(
                         "network instances",
                         0,
                         Optional.of(whole.map(Directive::settings).orElse(Map.of())),
-                        Once.NO));
+                        Once.NO,
+                        whole.map(one -> one.lifecycle().order()).orElse(UpdateOrder.AUTOMATIC)));
             }
         }
         Set<String> spokenOf = new HashSet<>();
         all.forEach(one -> spokenOf.add(one.component()));
         kept.stream().filter(spokenOf::add).map(Assignment::kept).forEach(all::add);
         return all;
+    }
+
+    /// The directives whose own versions are wanted here, and not those that a rollout begins with.
+    static List<Directive> followed(List<Assignment> wanted, List<Directive> directives) {
+        return directives.stream()
+                .filter(directive -> versions(wanted, directive.component()).equals(Optional.of(directive.versions()))
+                        && wanted.stream().anyMatch(one -> one.component().equals(directive.component())))
+                .toList();
     }
 
     /// The versions that are wanted of a component, or "" for any. Empty while it must stay as it is.

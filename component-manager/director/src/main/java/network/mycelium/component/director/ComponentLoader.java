@@ -149,6 +149,11 @@ final class ComponentLoader {
         return all;
     }
 
+    /// See [Reconciler#starting].
+    Map<String, String> starting() {
+        return reconciler.starting();
+    }
+
     private boolean hasLasted(long sinceNanos, Duration time) {
         return nanos.getAsLong() - sinceNanos >= time.toNanos();
     }

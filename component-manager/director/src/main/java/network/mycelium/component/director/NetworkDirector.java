@@ -23,6 +23,8 @@ import network.mycelium.component.Director;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.RolloutGate;
+import network.mycelium.component.director.check.DirectiveChecks;
+import network.mycelium.component.director.check.FrameworkNode;
 import network.mycelium.component.director.fence.FencedComponents;
 import network.mycelium.component.director.instance.DirectedInstances;
 import network.mycelium.component.director.instance.Explanation;
@@ -33,6 +35,7 @@ import network.mycelium.component.director.member.Machine;
 import network.mycelium.component.director.member.NetworkRoles;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.ObservedState;
+import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.publish.DirectivePublisher;
 import network.mycelium.component.director.report.DirectionNews;
 import network.mycelium.component.director.report.ReconcileProgress;
@@ -81,6 +84,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     private final FencedComponents fenced;
     private final ComponentLoader loader;
     private final OutcomeApplier applier;
+    private final DirectiveChecks checks;
     private final Resources resources = Machine.resources();
     private final ReportPublisher reports;
     private final HeapGuard heap = new HeapGuard();
@@ -143,6 +147,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         this.fenced = new FencedComponents(fencing, this.directedComponents, loop::wake, System::nanoTime);
         this.loader =
                 new ComponentLoader(manager, directedComponents, indexes::sources, heap, loop::wake, System::nanoTime);
+        this.checks = new DirectiveChecks(new FrameworkNode(context, manager), loop::wake);
         this.applier = new OutcomeApplier(loader, this.directedComponents);
         this.observed = new ObservedState(host.id(), identity, presence, roles, maintenance::until);
         this.publisher = new DirectivePublisher(
@@ -161,7 +166,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Activate
     void activate(BundleContext context) {
-        loop.own(new LocalChanges(context, host, loop::wakeLater));
+
+        loop.own(new LocalChanges(context, host, loop::wakeLater), checks.register(context));
         start();
     }
 
@@ -205,6 +211,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
                 .map(Directive::key));
         var part = instances.look(
                 all, observed.view(instances.living(now, heard, peers), members, phase.isSettled()), fenced.held());
+        rollouts.starting(loader.starting());
         var decided = scheduler.decide(components, own, view, phase.hasHeard(), fenced.held());
         outcome = SpareNodes.add(decided.with(part, components.given(), instances.busy(components.given())), all, view);
         fenced.follow(applier.fenced(outcome), DesiredState.unreadable(all));
@@ -212,9 +219,11 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         news.look(signed.given(), outcome.courses()).forEach(event -> event.tell(listeners));
         heap.alert(rollouts.isUnderWay());
         Optional<Instant> maintained = maintenance.until();
+        checks.follow(Assignment.followed(outcome.wanted(), components.given()), rollouts::isOnTrial);
         applier.apply(outcome, part.terms(), maintained.isPresent(), phase.isSettled());
         Map<String, String> unfenced = fenced.problems();
-        unfenced.keySet().removeIf(component -> !holders(component).isEmpty());
+        unfenced.keySet()
+                .removeIf(component -> !Placement.holders(component, living).isEmpty());
         var running = OwnReport.of(loader.running(), directedComponents.problems(), unfenced);
         BooleanSupplier report =
                 () -> reports.publish(running, own, outcome.elsewhere(), maintained, status, signed.given(), config);
@@ -258,7 +267,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     @Override
     public Map<String, Integer> replicas(Directive directive) {
         List<String> holders = ledger.view().effective(directive).once() == Directive.Once.FENCED
-                ? holders(directive.key())
+                ? Placement.holders(directive.key(), living)
                 : List.<String>of();
         return holders.isEmpty()
                 ? instances
@@ -312,7 +321,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     @Override
     public String course(Directive directive) {
         if (directive.once() == Directive.Once.FENCED && directive.spread().layout() != ReplicaLayout.ORDINALS) {
-            return holders(directive.key()).isEmpty() ? fenced.problem(directive.key()) : "";
+            return Placement.holders(directive.key(), living).isEmpty() ? fenced.problem(directive.key()) : "";
         }
         String course = outcome.courses().getOrDefault(directive.key(), "");
         return course.isEmpty() && !directive.instance().isEmpty() ? instances.course(directive) : course;
@@ -321,14 +330,6 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     @Override
     public List<List<String>> waves(Directive directive) {
         return directive.instance().isEmpty() ? rollouts.waves(directive) : instances.waves(directive);
-    }
-
-    /// Who runs what runs once: that need not be the node that would be chosen now.
-    private List<String> holders(String component) {
-        return living.stream()
-                .filter(one -> one.runs(component))
-                .map(LiveMember::peer)
-                .toList();
     }
 
     @Override
@@ -382,6 +383,7 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     @Deactivate
     void deactivate() throws InterruptedException {
         loop.close();
+        checks.close();
         fenced.close();
         rollouts.close();
         instances.close();

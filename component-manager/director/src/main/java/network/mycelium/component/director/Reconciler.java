@@ -32,7 +32,7 @@ import network.mycelium.support.rate.Backoff;
 /// Brings this node to what is wanted: a lease for each component that should run here, none for the others.
 /// What fails is tried again, later each time, and at once when other indexes are there, for a directive may
 /// come sooner than the index that it needs; it keeps nothing from the others. One thread at a time,
-/// except for [#running] and [#load].
+/// except for [#running], [#starting] and [#load].
 final class Reconciler {
     private static final Logger LOG = System.getLogger(Reconciler.class.getName());
     private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -74,6 +74,7 @@ final class Reconciler {
     private final Runnable ended;
     private final LongSupplier nanos;
     private volatile Optional<Load> load = Optional.empty();
+    private volatile Map<String, String> starting = Map.of();
 
     /// The components as they were last listed, until this class changes any. Listing them asks every bundle.
     private List<ComponentStatus> listed;
@@ -241,7 +242,8 @@ final class Reconciler {
         if (isOther || (loaded.isEmpty() && wanted.mode() == Mode.RUN && isUsedInOtherVersion(wanted))) {
             beginLoad(wanted);
             change().run(
-                            manager.plan(new Change(Change.Kind.UPDATE, wanted.spec(), wanted.holder(), false)),
+                            manager.plan(new Change(
+                                    Change.Kind.UPDATE, wanted.spec(), wanted.holder(), false, wanted.order())),
                             ComponentManager.Progress.NONE);
             LOG.log(Level.INFO, "updated to {0} as directed", wanted.spec());
         }
@@ -324,8 +326,10 @@ final class Reconciler {
     /// What runs, and what should and does not.
     List<Running> running() {
         List<Running> all = new ArrayList<>();
+        Map<String, String> versions = new HashMap<>();
         for (ComponentStatus c : manager.components()) {
             if (c.state() == ComponentStatus.State.STARTING) {
+                versions.put(c.name(), c.version());
                 all.add(new Running(c.name(), "", NodeState.STARTING, c.problem()));
                 continue;
             }
@@ -337,7 +341,13 @@ final class Reconciler {
         }
         failures.forEach((component, failure) ->
                 all.add(new Running(component, "", NodeState.MISSING, shortened(failure.problem))));
+        starting = versions;
         return all;
+    }
+
+    /// The versions of the loaded components that were not ready yet at the last call of [#running], by name.
+    Map<String, String> starting() {
+        return starting;
     }
 
     private static String shortened(String problem) {

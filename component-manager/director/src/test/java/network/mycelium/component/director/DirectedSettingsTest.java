@@ -13,6 +13,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.director.Assignment.Mode;
 import network.mycelium.component.director.statement.DirectedSettings;
 import network.mycelium.component.director.statement.DirectiveCodec;
@@ -142,7 +143,15 @@ class DirectedSettingsTest {
     private static Assignment wanted(String component, Mode mode, Once once, String... setting) {
         Map<String, String> settings = setting.length == 0 ? Map.of() : Map.of(setting[0], setting[1]);
         return new Assignment(
-                component, "", mode, 0, "x", 1, mode == Mode.KEEP ? Optional.empty() : Optional.of(settings), once);
+                component,
+                "",
+                mode,
+                0,
+                "x",
+                1,
+                mode == Mode.KEEP ? Optional.empty() : Optional.of(settings),
+                once,
+                UpdateOrder.AUTOMATIC);
     }
 
     @Test

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
@@ -38,17 +37,13 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 
-/// Carries out one draft. New bundles are verified, then started beside the old ones where that is possible. When they
-/// are ready, their dependents are rewired. Only when those are ready too does the journal take the new set. Until
-/// then any failure restores the old set and its wiring.
+/// Carries out one draft. New bundles are verified, then started after the old ones have stopped, or beside them if the
+/// draft says so. Their dependents are rewired. Only when all are ready does the journal take the new set. Until then
+/// any failure restores the old set and its wiring.
 ///
 /// Threading: one change at a time; the manager sees to it.
 final class ChangeRunner {
     private static final Logger LOG = System.getLogger(ChangeRunner.class.getName());
-    /// How the JDK reports a port or a file lock that the old version may hold.
-    private static final Pattern IN_USE =
-            Pattern.compile("BindException|Address already in use|OverlappingFileLockException");
-
     private final BundleContext context;
     private final BundleStore store;
     private final BundleFetcher fetcher;
@@ -85,21 +80,7 @@ final class ChangeRunner {
             throw new ComponentException(Kind.STORAGE, journal.refusal());
         }
         Map<String, BundleStore.Content> bytes = fetcher.loadAll(draft.install(), progress);
-        var attempt = new Attempt(draft, bytes, progress);
-        try {
-            return attempt.run(draft.replaceFirst());
-        } catch (ComponentException e) {
-            if (attempt.stoppedOld || draft.plan().stop().isEmpty() || !isInUse(e)) {
-                throw e;
-            }
-            progress.report("a port or lock is in use: stopping the old version first"
-                    + " (singleton:=true in Bundle-SymbolicName does that at once)");
-            return new Attempt(draft, bytes, progress).run(true);
-        }
-    }
-
-    private static boolean isInUse(Throwable failure) {
-        return failure != null && (IN_USE.matcher(failure.toString()).find() || isInUse(failure.getCause()));
+        return new Attempt(draft, bytes, progress).run();
     }
 
     /// Installs and starts whatever the set runs and the framework lacks.
@@ -121,6 +102,9 @@ final class ChangeRunner {
         private final Optional<StateTransfer> state;
         private final Set<String> wereInstalled;
         private final Set<String> wereStarted = new HashSet<>();
+        /// The old bundles that were ready before they were stopped.
+        private final List<String> wereReady = new ArrayList<>();
+
         private boolean stoppedOld;
 
         Attempt(Draft draft, Map<String, BundleStore.Content> bytes, Progress progress) {
@@ -140,8 +124,8 @@ final class ChangeRunner {
             });
         }
 
-        NodeSet run(boolean replaceFirst) throws ComponentException {
-            NodeSet next = commit(replaceFirst);
+        NodeSet run() throws ComponentException {
+            NodeSet next = commit();
             // The journal counts now: a failure from here on leaves something behind and undoes nothing.
             try {
                 store.retain("components", List.copyOf(next.bundles().keySet()));
@@ -154,11 +138,11 @@ final class ChangeRunner {
             return next;
         }
 
-        private NodeSet commit(boolean replaceFirst) throws ComponentException {
+        private NodeSet commit() throws ComponentException {
             boolean committed = false;
             try {
                 installed.hook().follow(draft.next());
-                if (replaceFirst) {
+                if (draft.replaceFirst()) {
                     replace();
                 } else if (!draft.plan().changesNoBundle()) {
                     addBeside();
@@ -182,8 +166,12 @@ final class ChangeRunner {
 
         private void addBeside() throws ComponentException {
             List<Bundle> added = install();
-            if (!added.isEmpty()) {
-                start(added, added, added);
+            try {
+                if (!added.isEmpty()) {
+                    start(added, added, added);
+                }
+            } catch (ComponentException e) {
+                throw e.kind() == Kind.NOT_READY && !draft.plan().stop().isEmpty() ? besideOld(e) : e;
             }
             if (state.isPresent()) {
                 state.get().transfer();
@@ -191,6 +179,14 @@ final class ChangeRunner {
             if (!draft.plan().restart().isEmpty() || !difference().rewire().isEmpty()) {
                 rewire(false);
             }
+        }
+
+        private ComponentException besideOld(ComponentException failure) {
+            return new ComponentException(
+                    failure.kind(),
+                    failure.getMessage() + " It started beside the old version; if both need the same port or name,"
+                            + " use --order stop-first.",
+                    failure.getCause());
         }
 
         private void replace() throws ComponentException {
@@ -220,6 +216,12 @@ final class ChangeRunner {
             // A dependent that was not ready before does not fail the change.
             List<Bundle> awaited = new ArrayList<>(started);
             awaited.removeIf(bundle -> !readiness.problem(List.of(bundle)).isEmpty());
+            if (withNewBundles && readiness.problem(difference.remove()).isEmpty()) {
+                difference
+                        .remove()
+                        .forEach(bundle ->
+                                wereReady.add(InstalledBundles.digest(bundle).orElseThrow()));
+            }
             List<Bundle> resolved = new ArrayList<>(dependents);
             for (Bundle bundle : dependents.reversed()) {
                 progress.report("stopping " + Planner.id(bundle) + " to rewire it");
@@ -283,6 +285,7 @@ final class ChangeRunner {
             try {
                 String problem = readiness.await(awaited, ready);
                 if (!problem.isEmpty()) {
+                    readiness.extenders().recordFailures(awaited, installed.failures());
                     // A failed activation ends the wait early.
                     String within = ready.hasExpired() ? " within " + InstalledBundles.seconds(timeout) : "";
                     throw new ComponentException(
@@ -343,8 +346,26 @@ final class ChangeRunner {
                         wereInstalled,
                         stoppedOld ? wereStarted : Set.of(),
                         readyTimeout.get()));
+                awaitOld();
                 state.ifPresent(StateTransfer::undo);
             });
+        }
+
+        /// Extenders start their part of a bundle later, and the caller expects the old version to serve again.
+        private void awaitOld() {
+            List<Bundle> old = wereReady.stream()
+                    .map(installed.all()::get)
+                    .filter(Objects::nonNull)
+                    .filter(InstalledBundles::isStarted)
+                    .toList();
+            try {
+                String problem = old.isEmpty() ? "" : readiness.await(old, new WorkDeadline(readyTimeout.get()));
+                if (!problem.isEmpty()) {
+                    LOG.log(Level.WARNING, "the restored version is not ready: {0}", problem);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
         }
 
         private void report(List<String> problems) {

@@ -25,6 +25,7 @@ import network.mycelium.component.Lease;
 import network.mycelium.component.LoadPolicy;
 import network.mycelium.component.Plan;
 import network.mycelium.component.provider.event.Events;
+import network.mycelium.component.provider.framework.Extenders;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.StartFailures;
@@ -69,6 +70,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     private final BundleContext context;
     private final BundleStore store;
     private final StartFailures startFailures;
+    private final Extenders extenders;
     private final Events events = new Events();
     private final Runtimes runtimes = new Runtimes(System::currentTimeMillis);
     private final Changes changes;
@@ -79,11 +81,13 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     private final BundleListener stopped = this::bundleChanged;
     private final Leases leases;
     private final Plans plans;
+    private final ComponentRestart restarts;
     private final ComponentStatuses statuses;
     private volatile ManagerConfig config;
 
     private ServiceRegistration<?> registration;
     private ServiceRegistration<?> failuresRegistration;
+    private ServiceRegistration<?> extendersRegistration;
     private ServiceRegistration<?> changeRegistration;
 
     @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
@@ -107,6 +111,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 millis(now -> now.stop_grace_millis() < 0 ? now.stop_patience_millis() : now.stop_grace_millis()));
         this.startFailures = installed.failures();
         var readiness = new Readiness(context, installed);
+        this.extenders = readiness.extenders();
         Path state = Path.of(context.getProperty("mycelium.home"), "state");
         var journal = Journal.open(state.resolve("components.journal"));
         var runner = new ChangeRunner(
@@ -133,6 +138,8 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
         var preparation = new Preparation(fetcher, installed);
         this.leases = new Leases(changes, preparation, supervisor::wake);
         this.plans = new Plans(changes, preparation);
+        this.restarts =
+                new ComponentRestart(changes, installed, readiness, millis(ManagerConfig::ready_timeout_millis));
         this.statuses = new ComponentStatuses(changes, care, () -> progress);
     }
 
@@ -151,6 +158,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 this,
                 FrameworkUtil.asDictionary(properties));
         failuresRegistration = context.registerService(StartFailures.class, startFailures, null);
+        extendersRegistration = context.registerService(Extenders.class, extenders, null);
         changeRegistration = context.registerService(CurrentChange.class, changes.current(), null);
         events.add(_ -> supervisor.wake());
         supervisor.start();
@@ -190,6 +198,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     @Deactivate
     void deactivate() {
         changeRegistration.unregister();
+        extendersRegistration.unregister();
         failuresRegistration.unregister();
         registration.unregister();
         context.removeBundleListener(stopped);
@@ -243,6 +252,11 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
     @Override
     public void run(Plan plan, Progress progress) throws ComponentException {
         plans.run(plan, progress);
+    }
+
+    @Override
+    public void restart(String spec, Progress progress) throws ComponentException {
+        restarts.run(spec, progress);
     }
 
     @Override

@@ -18,7 +18,7 @@ public @interface ManagerConfig {
     long stop_patience_millis() default 30_000;
 
     @AttributeDefinition(
-            description = "Milliseconds that a singleton waits for its predecessor to stop before it starts beside it;"
+            description = "Milliseconds that a bundle waits for its predecessor to stop before it starts beside it;"
                     + " -1 uses stop.patience.millis",
             min = "-1")
     long stop_grace_millis() default -1;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import network.mycelium.component.Change;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.provider.framework.WorkDeadline;
 import org.junit.jupiter.api.AfterEach;
@@ -65,12 +66,18 @@ class ReadinessTest {
     }
 
     @Test
-    void one_that_starts_when_it_is_needed_is_up() throws Exception {
-        Bundle lazy = bench.install(TestBundle.named("a", "1.0.0")
-                .header("Bundle-ActivationPolicy", "lazy")
-                .activator(Activators.Registers.class));
-        lazy.start(Bundle.START_ACTIVATION_POLICY);
-        assertThat(problem(lazy)).isEmpty();
+    void a_lazy_bundle_is_activated_so_that_its_failure_shows() throws Exception {
+        bench.publish(
+                TestBundle.named("a", "1.0.0")
+                        .header("Bundle-ActivationPolicy", "lazy")
+                        .activator(Activators.Registers.class),
+                TestBundle.named("a", "2.0.0")
+                        .header("Bundle-ActivationPolicy", "lazy")
+                        .activator(Activators.Fails.class));
+
+        bench.load("a@1.0.0");
+        assertThat(bench.context.getServiceReference(Runnable.class)).isNotNull();
+        assertThatThrownBy(() -> bench.change(Change.Kind.UPDATE, "a")).hasMessageContaining("no disk");
     }
 
     /// A node has 15 seconds to stop in, and what a component lacks then does not come any more.

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -22,6 +23,8 @@ import java.util.function.UnaryOperator;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director;
+import network.mycelium.component.Lifecycle;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.statement.InstanceCodec;
 import network.mycelium.component.director.statement.Versions;
@@ -34,6 +37,7 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.command.ValueType;
 import network.mycelium.repository.RepositoryIndex;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -103,6 +107,17 @@ public final class NetworkCommands implements CommandGroup {
                         duration(SECONDS).orElse("5m"),
                         "How long a wave must stay healthy before the next one starts")
                 .option("--failures N", integer(0).orElse(0), "Number of nodes that may fail without a rollback")
+                .option(
+                        "--order ORDER",
+                        ValueType.keyword(UpdateOrder.class).orElse("automatic"),
+                        "Whether the running version stops before the new one starts")
+                .option(
+                        "--check CHECK...",
+                        "What must pass on each node: http://localhost:PORT/PATH, tcp:PORT or command:COMMAND")
+                .option(
+                        "--check-grace DURATION",
+                        duration(SECONDS).orElse("60s"),
+                        "How long a check may fail after the component has started")
                 .option("--once", "Run on at most one node at a time, with a fencing lease")
                 .option("--unfenced", "With --once, use no lease; a partition may then run two copies")
                 .option(
@@ -220,7 +235,17 @@ public final class NetworkCommands implements CommandGroup {
                 List.of(),
                 settings(arguments),
                 once(arguments));
-        return InstanceOptions.with(asked, key.instance(), arguments);
+        return InstanceOptions.with(asked.with(lifecycle(arguments)), key.instance(), arguments);
+    }
+
+    private static Lifecycle lifecycle(Arguments arguments) {
+        if (arguments.has("--check-grace") && !arguments.has("--check")) {
+            throw new UsageException("Option --check-grace requires --check.");
+        }
+        return new Lifecycle(
+                arguments.get("--order", UpdateOrder.class),
+                arguments.all("--check"),
+                arguments.number("--check-grace"));
     }
 
     /// Where it would run, member by member.
@@ -345,6 +370,11 @@ public final class NetworkCommands implements CommandGroup {
             case 1 -> "1 node";
             default -> on(directive) + " nodes";
         };
+    }
+
+    /// As `--order` takes it.
+    public static String order(Directive directive) {
+        return directive.lifecycle().order().name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /// As `--on` takes it.

@@ -17,7 +17,9 @@ import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.Preference;
 import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.Director;
+import network.mycelium.component.Lifecycle;
 import network.mycelium.component.director.command.NetworkCommands;
+import network.mycelium.component.director.statement.DirectedSettings;
 import network.mycelium.component.director.statement.DirectiveCodec;
 
 /// Directives as parts of a file: the options of `network direct` are their fields. How versions change, in waves or at
@@ -111,7 +113,7 @@ record DirectiveParts(Director director, DirectedComponents components, Set<Stri
                                 .findFirst()
                                 .orElse(key),
                         value));
-        if (named.equals(known) || asked.count() == 0) {
+        if (named.equals(known) || DirectedSettings.needNoDescription(asked.count(), named)) {
             return asked.set(named);
         }
         try {
@@ -150,6 +152,9 @@ record DirectiveParts(Director director, DirectedComponents components, Set<Stri
                                 .map(DirectiveParts::preference)
                                 .toList(),
                         List.of())
+                .put("order", NetworkCommands.order(directive), "automatic")
+                .put("check", directive.lifecycle().checks(), List.of())
+                .put("check-grace", directive.lifecycle().graceSeconds(), Lifecycle.DEFAULT.graceSeconds())
                 .put("set", directive.settings(), Map.of())
                 .all();
     }

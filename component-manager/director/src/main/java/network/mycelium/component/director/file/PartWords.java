@@ -81,6 +81,9 @@ final class PartWords {
             if (flag.equals("true")) {
                 options.add(option);
             }
+        } else if (field.equals("check")) {
+            (value instanceof List<?> ? texts(field, value) : List.of(text(field, value)))
+                    .forEach(check -> options.addAll(List.of(option, check)));
         } else if (REPEATED.contains(field)) {
             pairs(field, value).forEach(pair -> options.addAll(List.of(option, pair)));
         } else {

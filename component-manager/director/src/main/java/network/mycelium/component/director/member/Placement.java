@@ -34,4 +34,12 @@ public final class Placement {
         List<String> ranked = Rendezvous.order(directive.component(), members);
         return ranked.subList(0, Math.min(directive.count(), ranked.size()));
     }
+
+    /// The peer ids of the members that run a singleton. That need not be the member that would be chosen now.
+    public static List<String> holders(String component, List<LiveMember> living) {
+        return living.stream()
+                .filter(one -> one.runs(component))
+                .map(LiveMember::peer)
+                .toList();
+    }
 }

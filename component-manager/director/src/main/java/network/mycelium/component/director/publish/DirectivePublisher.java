@@ -28,6 +28,7 @@ import network.mycelium.component.director.rollout.Waves;
 import network.mycelium.component.director.state.Homes;
 import network.mycelium.component.director.state.StateView;
 import network.mycelium.component.director.statement.DesiredState;
+import network.mycelium.component.director.statement.DirectedSettings;
 import network.mycelium.component.director.statement.DirectiveCodec;
 import network.mycelium.component.director.statement.Signing;
 import network.mycelium.identity.Statement;
@@ -183,7 +184,8 @@ public final class DirectivePublisher {
 
     /// With the pid of each setting, checked where that can be.
     private Directive qualified(Directive directive) throws RefusedException {
-        if (directive.settings().isEmpty() || directive.count() == 0) {
+        if (directive.settings().isEmpty()
+                || DirectedSettings.needNoDescription(directive.count(), directive.settings())) {
             return directive;
         }
         try {

@@ -20,6 +20,7 @@ import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.statement.Versions;
 
 /// Decides which nodes change next in a rollout. Each node computes this from the members' reports. A wave starts when
 /// the earlier ones have been healthy for the window. If too many nodes fail, all roll back until there is a newer
@@ -54,6 +55,7 @@ public final class Rollouts {
     /// By component.
     private final Map<String, RolloutState> states = new TreeMap<>();
     private final Map<String, RolloutProgress> progresses = new HashMap<>();
+    private Map<String, String> starting = Map.of();
     /// As they were at the last look.
     private final Map<Directive, List<List<String>>> waves = new ConcurrentHashMap<>();
 
@@ -109,6 +111,20 @@ public final class Rollouts {
         }
     }
 
+    /// @param versions of the components that are loaded on this node and not ready yet, by name
+    public void starting(Map<String, String> versions) {
+        starting = versions;
+    }
+
+    /// A node that has had its turn does not go back because the version starts again, as after a reboot.
+    private boolean startsAgain(Directive directive, RolloutState state) {
+        String version = starting.get(directive.component());
+        return state.starts() == 0
+                && version != null
+                && !directive.component().equals(DISTRIBUTION)
+                && Versions.parse(directive.versions()).includes(version);
+    }
+
     /// This node tried, and failed.
     public void reject(Directive directive, String why) {
         RolloutState state = state(directive);
@@ -160,7 +176,7 @@ public final class Rollouts {
             endTrial(state);
             return new Decision(back, "stopped: " + progress.failures(view));
         }
-        return progress.runsNew(view)
+        return progress.runsNew(view) || startsAgain(directive, state)
                 ? stay(directive, back, state, progress, view)
                 : go(directive, back, state, progress, view);
     }

@@ -21,6 +21,12 @@ public final class DirectedSettings {
 
     private DirectedSettings() {}
 
+    /// Whether a directive can be signed without the bundles that describe its settings: it runs nowhere, and each key
+    /// has its PID.
+    public static boolean needNoDescription(int count, Map<String, String> settings) {
+        return count == 0 && settings.keySet().stream().allMatch(key -> key.contains("/"));
+    }
+
     /// The form of their keys.
     ///
     /// @throws IllegalArgumentException if one is none

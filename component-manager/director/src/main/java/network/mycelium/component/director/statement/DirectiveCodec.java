@@ -66,6 +66,7 @@ public final class DirectiveCodec {
         out.varint(ONCE, directive.once().ordinal() + marker(directive.spread()));
         InstanceCodec.write(directive, out, NEEDS, SPREAD, PREFER);
         StateCodec.write(directive, out, PREFER, STATE);
+        LifecycleCodec.write(directive.lifecycle(), out);
         return out.toBytes();
     }
 
@@ -189,6 +190,7 @@ public final class DirectiveCodec {
         directive.rollout().ifPresent(rollout -> DirectedSettings.checkBounds(rollout.before(), isInstance));
         InstanceCodec.check(directive);
         StateCodec.check(directive);
+        LifecycleCodec.check(directive);
         boolean isOne = directive.once() != Once.NO && directive.spread().layout() != ReplicaLayout.ORDINALS;
         if (isOne && (directive.count() > 1 || directive.concernsAll())) {
             throw new IllegalArgumentException("What must run once runs on 1 node, or on none");
@@ -245,6 +247,7 @@ public final class DirectiveCodec {
         Spread spread = Spread.NODES;
         List<Preference> prefer = new ArrayList<>();
         Directive.State state = Directive.State.UNDECLARED;
+        var lifecycle = new LifecycleCodec();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> versions = in.utf8();
@@ -262,6 +265,7 @@ public final class DirectiveCodec {
                 case SPREAD -> spread = InstanceCodec.spread(in.message());
                 case PREFER -> InstanceCodec.preference(in.bytes(), prefer);
                 case STATE -> state = StateCodec.read(in.message());
+                case LifecycleCodec.ORDER, LifecycleCodec.CHECK, LifecycleCodec.GRACE -> lifecycle.read(field, in);
                 case WITHDRAWN -> withdrawn = in.varint() != 0;
                 default -> {}
             }
@@ -286,7 +290,8 @@ public final class DirectiveCodec {
                 needs,
                 spread,
                 prefer,
-                state);
+                state,
+                lifecycle.lifecycle());
         check(directive);
         return Optional.of(directive);
     }

@@ -17,6 +17,8 @@ import java.util.Optional;
 import network.mycelium.component.DesiredKind;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
+import network.mycelium.component.Lifecycle;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.director.FakeDirected;
 import network.mycelium.component.director.statement.DesiredState;
 import network.mycelium.component.director.statement.DirectiveCodec;
@@ -263,5 +265,29 @@ class ApplyCommandsTest {
         assertThat(apply(bare, "--plan")).isEqualTo(plan);
         assertThat(apply(units.replace("1.5g", "lots"), "--plan").err())
                 .startsWith("home.json line 3, directives.weather/a.memory: Invalid --memory");
+    }
+
+    @Test
+    void a_file_gives_a_directive_its_order_and_checks() throws IOException {
+        String file = """
+                {"name": "home", "directives": {"weather":
+                  {"order": "stop-first", "check": ["http://localhost/a,b", "tcp:80"], "check-grace": "2m"}}}""";
+
+        assertThat(apply(file, "--yes").out()).contains("done");
+
+        assertThat(director.directives().getFirst().lifecycle())
+                .isEqualTo(new Lifecycle(UpdateOrder.STOP_FIRST, List.of("http://localhost/a,b", "tcp:80"), 120));
+        assertThat(apply(file, "--yes").out()).contains("unchanged");
+    }
+
+    @Test
+    void a_key_gets_its_pid_also_in_a_directive_for_no_node() throws IOException {
+        apply("""
+                {"name": "home", "directives": {"weather": {"on": "none", "set": {"quota": "5"}}}}""", "--yes");
+
+        assertThat(director.directives().getFirst().settings().keySet())
+                .singleElement()
+                .asString()
+                .endsWith("/quota");
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -369,5 +370,18 @@ class RolloutsTest {
                     .as("replay with -Dseed=%d, run %d", seed, run)
                     .hasSize(bad.length == 0 ? 10 : 0);
         }
+    }
+
+    @Test
+    void a_node_does_not_go_back_while_the_new_version_starts_after_a_reboot() {
+        seconds(40, directive(0, false));
+        Node last = nodes.getLast();
+        last.restart();
+        last.version = "";
+        last.rollouts.starting(Map.of("weather", NEW));
+
+        second(directive(0, false));
+
+        assertThat(last.version).isEqualTo(NEW);
     }
 }

@@ -12,8 +12,10 @@ import java.util.Optional;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
+import network.mycelium.component.Lifecycle;
 import network.mycelium.component.Roles.Role;
 import network.mycelium.component.Roles.Rule;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.director.member.Members;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.identity.Statement;
@@ -130,5 +132,51 @@ class DirectiveCodecTest {
         assertThat(read.state()).isEqualTo(pinned.state());
         assertThat(read.prefer()).isEqualTo(pinned.prefer());
         assertThat(new String(body, StandardCharsets.ISO_8859_1)).contains(Members.id(3));
+    }
+
+    @Test
+    void the_order_and_checks_are_read_back_and_a_rollback_drops_the_checks() {
+        var lifecycle = new Lifecycle(
+                UpdateOrder.STOP_FIRST,
+                List.of("http://localhost:8181/a?b=c", "http://[::1]", "tcp:80", "command:ipfs status"),
+                0);
+        Directive asked = of("x", "2.0.0", 1, from("1.0.0")).with(lifecycle);
+
+        Directive read = DirectiveCodec.directive(new Statement(
+                        "directive", "x", 1, Instant.EPOCH, Instant.MAX, DirectiveCodec.body(asked), List.of()))
+                .orElseThrow();
+
+        assertThat(read.lifecycle()).isEqualTo(lifecycle);
+        Rollout rollout = read.rollout().orElseThrow();
+        assertThat(read.with(rollout.paused(true)).lifecycle()).isEqualTo(lifecycle);
+        assertThat(rollout.undo(read).lifecycle()).isEqualTo(lifecycle.unchecked());
+        assertThat(Check.parse("http://localhost:8181/a?b=c")).isEqualTo(new Check.Url("localhost", 8181, "/a?b=c"));
+    }
+
+    /// The texts are only parsed.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "8080",
+                "tcp:0",
+                "tcp:70000",
+                "tcp:host.invalid:80",
+                "http://host.invalid/",
+                "http://localhost@host.invalid/",
+                "http://localhost.invalid/",
+                "http://localhost:0/",
+                "http://localhost/a b",
+                "http://localhost/\r\nA: b",
+                "https://localhost/",
+                "exec:true",
+                "command: ",
+                "command:node health"
+            })
+    void a_check_that_is_invalid_or_leaves_the_node_is_refused_on_both_ends(String check) {
+        Directive asked = of("x", "", 1, null).with(new Lifecycle(UpdateOrder.AUTOMATIC, List.of(check), 1));
+        assertThatThrownBy(() -> DirectiveCodec.body(asked)).hasMessageContaining("Invalid check");
+        assertThatThrownBy(() -> DirectiveCodec.directive(statement(new ProtoWriter().text(18, check))))
+                .hasMessageContaining("Invalid check");
     }
 }

@@ -83,6 +83,10 @@ class StatementSchemasTest {
                 .where("Directive.processors", RandomMessages.numbers(0, 1 << 20))
                 .where("Directive.withdrawn", r -> false)
                 .where("Directive.once", r -> 0)
+                .where("Directive.order", r -> r.nextInt(3))
+                // They count only together; DirectiveCodecTest has them.
+                .where("Directive.checks", r -> null)
+                .where("Directive.check_grace_seconds", r -> null)
                 // Of instances alone.
                 .where("Directive.needs", r -> null)
                 .where("Directive.spread", r -> null)

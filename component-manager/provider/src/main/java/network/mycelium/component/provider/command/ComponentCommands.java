@@ -24,6 +24,7 @@ import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Plan;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.provider.CurrentChange;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -33,6 +34,7 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
+import network.mycelium.node.command.ValueType;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
@@ -53,6 +55,7 @@ public final class ComponentCommands implements CommandGroup {
 
     private static final String VERSIONED = "The component, optionally with a version (@1.2.0) or a range (@[1.2,2))";
     private static final String FORCE = "Load a quarantined version, or unload a component that others hold";
+    private static final ValueType ORDER = keyword(UpdateOrder.class).orElse("automatic");
     private static final String PLAN =
             "{component, version, fetch:texts, fetch bytes:integer, install:texts, keep:texts, "
                     + "stop and remove:texts, free at once:texts, would restart:texts, warnings:texts}";
@@ -108,6 +111,10 @@ public final class ComponentCommands implements CommandGroup {
                 command(Change.Kind.UNLOAD, "Unload a component, unless something else still needs it"),
                 command(Change.Kind.UPDATE, "Update a component or a library, and rewire its dependents"),
                 command(Change.Kind.ROLLBACK, "Restore the bundles from before the last update"),
+                named("restart", "Stop and start a component, or one of its bundles")
+                        .details("Bundles that other components also use keep running, unless you name one.")
+                        .access(Access.STANDARD)
+                        .runs(this::restart),
                 named("why", "List what keeps a component loaded")
                         .access(Access.READ_ONLY)
                         .answers("[component, kept by, reason]")
@@ -141,11 +148,15 @@ public final class ComponentCommands implements CommandGroup {
     }
 
     private Command command(Change.Kind kind, String summary) {
-        return Command.named(kind.name().toLowerCase(Locale.ROOT), summary)
+        CommandBuilder command = Command.named(kind.name().toLowerCase(Locale.ROOT), summary)
                 .argument("NAME[@VERSIONS]", ComponentName.TYPE, VERSIONED)
                 .option("--dry-run", "Show the plan without applying it")
-                .option("--force", FORCE)
-                .access(Access.STANDARD)
+                .option("--force", FORCE);
+        if (kind == Change.Kind.UPDATE || kind == Change.Kind.ROLLBACK) {
+            command = command.option(
+                    "--order ORDER", ORDER, "Whether the running version stops before the other one starts");
+        }
+        return command.access(Access.STANDARD)
                 .answers("{component, version, installed:texts, removed:texts, restarted:texts, warnings:texts} | "
                         + PLAN)
                 .example("ipfs")
@@ -153,7 +164,8 @@ public final class ComponentCommands implements CommandGroup {
     }
 
     private static Change change(Change.Kind kind, Arguments a) {
-        return new Change(kind, a.text("NAME"), OPERATOR, a.has("--force"));
+        UpdateOrder order = a.has("--order") ? a.get("--order", UpdateOrder.class) : UpdateOrder.AUTOMATIC;
+        return new Change(kind, a.text("NAME"), OPERATOR, a.has("--force"), order);
     }
 
     private Object list() {
@@ -251,6 +263,13 @@ public final class ComponentCommands implements CommandGroup {
                 }
             }
         }
+    }
+
+    private Object restart(Arguments arguments, PrintStream out) throws ComponentException {
+        Consumer<String> report = arguments.has("--json") ? _ -> {} : out::println;
+        awaitOtherChange(report);
+        manager.restart(arguments.text("NAME"), text -> report.accept("  " + text));
+        return arguments.text("NAME") + " is restarted.";
     }
 
     /// Unlike the wait for the manager's lock, this one shows its cause and can be cancelled.

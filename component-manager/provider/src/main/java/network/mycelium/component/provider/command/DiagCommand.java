@@ -15,6 +15,7 @@ import network.mycelium.component.ComponentHistory;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.provider.framework.BundleDiagnosis;
+import network.mycelium.component.provider.framework.Extenders;
 import network.mycelium.component.provider.framework.StartFailures;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
@@ -46,6 +47,9 @@ public final class DiagCommand implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile StartFailures startFailures;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    private volatile Extenders extenders;
 
     @Activate
     public DiagCommand(BundleContext context, @Reference ComponentManager manager, @Reference RepositoryIndex index) {
@@ -112,6 +116,7 @@ public final class DiagCommand implements CommandGroup {
                 .toList();
         List<String> findings = new ArrayList<>(failures == null ? List.of() : failures.traces(ids, lastFailure));
         findings.addAll(diagnosis.findings(bundles));
+        Optional.ofNullable(extenders).ifPresent(there -> findings.addAll(BundleDiagnosis.findings(bundles, there)));
         return findings;
     }
 

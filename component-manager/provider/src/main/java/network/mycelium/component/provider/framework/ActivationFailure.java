@@ -6,13 +6,19 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Why a DS component was not activated.
+/// Why a DS component was not activated, or an extender failed.
 ///
 /// @param trace the stack trace, which is all that SCR keeps of the exception (OSGi Compendium 112.15.2)
 record ActivationFailure(String trace) {
     private static final String CAUSED_BY = "Caused by: ";
     private static final Pattern MISSING_CLASS = Pattern.compile(
             "java\\.lang\\.(?:NoClassDefFoundError|ClassNotFoundException): (?:\\[*L(?=\\S+;))?([\\w$./]+)");
+
+    /// The exception and all its causes on one line, without a frame.
+    String summary() {
+        // No frame has a line break.
+        return summary("\n");
+    }
 
     /// The exception and all its causes on one line.
     ///

@@ -99,6 +99,16 @@ public final class BundleDiagnosis {
         return findings;
     }
 
+    /// The same for what extenders start.
+    public static List<String> findings(List<Bundle> bundles, Extenders extenders) {
+        return bundles.stream()
+                .flatMap(bundle -> extenders.findings(bundle).stream()
+                        .map(one -> one.verdict(bundle).problem()
+                                + note(one.weight() != ExtenderFinding.Weight.OPTIONAL)
+                                + (one.trace().isEmpty() ? "" : "\n" + one.trace())))
+                .toList();
+    }
+
     private static String note(boolean required) {
         return required ? "" : " [not required to be ready]";
     }

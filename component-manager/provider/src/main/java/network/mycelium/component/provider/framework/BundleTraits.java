@@ -1,6 +1,5 @@
 package network.mycelium.component.provider.framework;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -58,15 +57,30 @@ record BundleTraits(Bundle bundle) {
         return bundle.getHeaders("").get(name);
     }
 
+    /// Whether it has code that starts without another extender than that of DS.
+    boolean startsItself() {
+        return header(Constants.BUNDLE_ACTIVATOR) != null || header("Service-Component") != null;
+    }
+
+    /// Whether it imports packages of an API, and none of them is mandatory.
+    boolean importsOnlyOptionally(String api) {
+        List<BundleRequirement> imports = requirements(PACKAGE).stream()
+                .filter(one -> filter(one).contains("(" + PACKAGE + "=" + api))
+                .toList();
+        return !imports.isEmpty() && imports.stream().allMatch(BundleTraits::isOptional);
+    }
+
+    List<ServiceReference<?>> registered() {
+        ServiceReference<?>[] all = bundle.getState() == Bundle.UNINSTALLED ? null : bundle.getRegisteredServices();
+        return all == null ? List.of() : List.of(all);
+    }
+
     /// The services that it has registered under an interface.
     List<ServiceReference<?>> registered(String service) {
-        ServiceReference<?>[] all = bundle.getState() == Bundle.UNINSTALLED ? null : bundle.getRegisteredServices();
-        return all == null
-                ? List.of()
-                : Arrays.stream(all)
-                        .filter(one -> List.of((String[]) one.getProperty(Constants.OBJECTCLASS))
-                                .contains(service))
-                        .toList();
+        return registered().stream()
+                .filter(one -> List.of((String[]) one.getProperty(Constants.OBJECTCLASS))
+                        .contains(service))
+                .toList();
     }
 
     /// The interfaces of its `osgi.service` capabilities that are not registered, except those of its DS components.

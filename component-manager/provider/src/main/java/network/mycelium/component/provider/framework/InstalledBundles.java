@@ -248,7 +248,8 @@ public final class InstalledBundles {
         var deadline = new WorkDeadline(startTimeout(), report).counting(() -> Readiness.serviceCount(List.of(bundle)));
         Supplier<Optional<String>> cancelled = () -> nodeStops() ? Optional.of("the node stops") : halted.why(bundle);
         starter.run(Readiness.id(bundle), deadline, cancelled, () -> {
-            bundle.start(Bundle.START_TRANSIENT | Bundle.START_ACTIVATION_POLICY);
+            // Without its activation policy: a lazy bundle would count as ready though its activator has never run.
+            bundle.start(Bundle.START_TRANSIENT);
             // Nobody may be waiting for it any more who would see to that.
             if (slow.contains(bundle) || halted.why(bundle).isPresent()) {
                 bundle.stop(Bundle.STOP_TRANSIENT);

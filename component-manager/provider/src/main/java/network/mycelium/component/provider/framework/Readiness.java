@@ -24,15 +24,14 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
 import org.osgi.framework.BundleListener;
-import org.osgi.framework.Constants;
 import org.osgi.framework.ServiceListener;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.ComponentConstants;
 
-/// Whether bundles are ready: they are active, their DS components run (see [DsRules]) and their Felix health checks
-/// pass. A bundle that declares `mycelium.component` must also register the services of its `osgi.service`
-/// capabilities; for other bundles these are no guarantee (OSGi Compendium 135.4). Thread-safe.
+/// Whether bundles are ready: they are active, their DS components run (see [DsRules]), so does what [Extenders] start
+/// for them, and their Felix health checks pass. A bundle that declares `mycelium.component` must also register the
+/// services of its `osgi.service` capabilities; for others these are no guarantee (OSGi Compendium 135.4). Thread-safe.
 public final class Readiness {
     /// Begins the problem of bundles that wait because of that.
     public static final String NO_NETWORK = "this node is in no network";
@@ -60,6 +59,7 @@ public final class Readiness {
     private final LongSupplier nanos;
     private final DsRuntime runtime;
     private final FelixHealthChecks checks;
+    private final Extenders extenders;
     private final OperatorStops stops = new OperatorStops();
     private final SynchronousBundleListener listener = this::bundleChanged;
     /// Only those in which all is well.
@@ -79,6 +79,11 @@ public final class Readiness {
         this.nanos = nanos;
         this.runtime = new DsRuntime(context);
         this.checks = new FelixHealthChecks(context, installed::startTimeout);
+        this.extenders = new Extenders(context, installed::startTimeout);
+    }
+
+    public Extenders extenders() {
+        return extenders;
     }
 
     /// Must be called for [#status] to be right.
@@ -86,9 +91,11 @@ public final class Readiness {
         serviceChanged();
         context.addBundleListener(listener);
         context.addServiceListener(services);
+        extenders.open();
     }
 
     public void close() {
+        extenders.close();
         context.removeServiceListener(services);
         context.removeBundleListener(listener);
     }
@@ -99,6 +106,7 @@ public final class Readiness {
 
     private void bundleChanged(BundleEvent event) {
         stops.bundleChanged(event);
+        extenders.bundleChanged(event);
         // Also keeps uninstalled bundles from staying in memory.
         recent.clear();
     }
@@ -114,7 +122,8 @@ public final class Readiness {
         context.addServiceListener(arrivals);
         context.addBundleListener(states);
         try {
-            deadline.counting(() -> serviceCount(bundles)).await(() -> "waiting, because " + wait.problem, wait);
+            deadline.counting(() -> serviceCount(bundles) + wait.creations)
+                    .await(() -> "waiting, because " + wait.problem, wait);
         } finally {
             context.removeServiceListener(arrivals);
             context.removeBundleListener(states);
@@ -129,6 +138,9 @@ public final class Readiness {
         private final Semaphore changed = new Semaphore(0);
         private DsRules rules;
         private String problem = "";
+        /// Rises while an extender is at work. Its threads are older than the deadline, so their CPU time is not seen.
+        private long creations;
+
         /// On the clock of the deadline; negative while no activation has failed.
         private long failingSince = -1;
 
@@ -160,7 +172,10 @@ public final class Readiness {
 
         private boolean hasFailed() {
             long now = deadline.now();
-            failingSince = failed(rules).isEmpty() ? -1 : failingSince < 0 ? now : failingSince;
+            List<ExtenderFinding> findings = extenders.blocking(bundles);
+            creations += findings.stream().anyMatch(ExtenderFinding::isUnderWay) ? 1 : 0;
+            boolean failing = !failed(rules).isEmpty() || findings.stream().anyMatch(ExtenderFinding::isFinal);
+            failingSince = !failing ? -1 : failingSince < 0 ? now : failingSince;
             return failingSince >= 0 && now - failingSince >= FAILURE_GRACE.toNanos();
         }
     }
@@ -259,7 +274,7 @@ public final class Readiness {
         return verdict;
     }
 
-    /// Has SCR activate again the DS components that failed.
+    /// Has SCR activate again the DS components that failed, and stops the bundles for which an extender failed.
     ///
     /// @return whether there were any
     public boolean restartFailed(Collection<Bundle> bundles) throws InterruptedException, TimeoutException {
@@ -267,7 +282,9 @@ public final class Readiness {
         for (DsComponent component : failed) {
             runtime.restart(component, installed.startTimeout());
         }
-        return !failed.isEmpty();
+        List<Bundle> broken = bundles.stream().filter(extenders::hasFailed).toList();
+        broken.forEach(installed::stop);
+        return !failed.isEmpty() || !broken.isEmpty();
     }
 
     private static List<DsComponent> failed(DsRules rules) {
@@ -294,7 +311,10 @@ public final class Readiness {
                 if (!problem.isEmpty()) {
                     problems.add(new Verdict(Kind.FAILED, id(bundle) + " " + problem));
                 } else {
-                    health(bundle).ifPresent(problems::add);
+                    checks.verdict(bundle).ifPresent(problems::add);
+                    extenders.blocking(bundle).stream()
+                            .limit(MAX_NAMED)
+                            .forEach(one -> problems.add(one.verdict(bundle)));
                 }
             }
         }
@@ -347,8 +367,7 @@ public final class Readiness {
             return bundle.getState() == Bundle.RESOLVED ? "" : "is not attached to its host";
         }
         var traits = new BundleTraits(bundle);
-        boolean lazy = bundle.getState() == Bundle.STARTING && traits.header(Constants.BUNDLE_ACTIVATIONPOLICY) != null;
-        if (bundle.getState() != Bundle.ACTIVE && !lazy) {
+        if (bundle.getState() != Bundle.ACTIVE) {
             String why = installed.startFailure(bundle);
             return why.isEmpty() ? "is not active" : "did not start: " + why;
         }
@@ -357,17 +376,6 @@ public final class Readiness {
             return "has not registered its service " + named(missing);
         }
         return "";
-    }
-
-    private Optional<Verdict> health(Bundle bundle) {
-        return new BundleTraits(bundle)
-                .registered(FelixHealthChecks.SERVICE).stream()
-                        .map(reference -> checks.problem(reference)
-                                .map(problem -> new Verdict(problem.isEmpty() ? Kind.READY : Kind.FAILED, problem))
-                                .orElse(new Verdict(Kind.STARTING, "has a health check that has not responded yet")))
-                        .filter(verdict -> !verdict.isReady())
-                        .max(Comparator.comparing(Verdict::kind))
-                        .map(verdict -> new Verdict(verdict.kind(), id(bundle) + " " + verdict.problem()));
     }
 
     private static String named(Set<String> services) {

@@ -24,8 +24,7 @@ import org.osgi.framework.wiring.BundleRequirement;
 import org.osgi.framework.wiring.BundleRevision;
 
 /// Stops bundles, and tracks those that exceed the stop timeout. Each of these leaves the framework as soon as it has
-/// stopped. Until then the framework resolves no other singleton of its name: the successor waits for the grace period,
-/// and then runs beside it. Thread-safe.
+/// stopped. A successor that cannot overlap with it waits for the grace period, and then runs beside it. Thread-safe.
 final class SlowStops {
     private static final Logger LOG = System.getLogger(SlowStops.class.getName());
 
@@ -44,7 +43,7 @@ final class SlowStops {
         }
 
         private boolean isInTheWayOf(String name) {
-            return name.equals(bundle.getSymbolicName()) && isSingleton(bundle);
+            return name.equals(bundle.getSymbolicName()) && !mayOverlap(bundle);
         }
     }
 
@@ -181,11 +180,12 @@ final class SlowStops {
         return bundle.getSymbolicName() + " " + bundle.getVersion();
     }
 
-    private static boolean isSingleton(Bundle bundle) {
+    private static boolean mayOverlap(Bundle bundle) {
         BundleRevision revision = bundle.adapt(BundleRevision.class);
         return revision != null
+                && Overlap.isDeclaredBy(revision)
                 && revision.getDeclaredCapabilities(IdentityNamespace.IDENTITY_NAMESPACE).stream()
-                        .anyMatch(identity -> "true"
+                        .noneMatch(identity -> "true"
                                 .equals(identity.getDirectives()
                                         .get(IdentityNamespace.CAPABILITY_SINGLETON_DIRECTIVE)));
     }

@@ -11,7 +11,8 @@ import java.util.WeakHashMap;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 
-/// The stack traces of the latest activators that failed, also of bundles that were removed since. Thread-safe.
+/// The stack traces of the latest activators and extenders that failed, also of bundles that were removed since.
+/// Thread-safe.
 public final class StartFailures {
     private static final int MAX_BUNDLES = 32;
 
@@ -39,7 +40,11 @@ public final class StartFailures {
         }
         var trace = new StringWriter();
         failure.getCause().printStackTrace(new PrintWriter(trace));
-        traces.putLast(Readiness.id(bundle), trace.toString().strip().replace("\t", "    "));
+        record(bundle, trace.toString().strip().replace("\t", "    "));
+    }
+
+    synchronized void record(Bundle bundle, String trace) {
+        traces.putLast(Readiness.id(bundle), trace);
         if (traces.size() > MAX_BUNDLES) {
             traces.pollFirstEntry();
         }
@@ -50,12 +55,14 @@ public final class StartFailures {
         traces.remove(Readiness.id(bundle));
     }
 
-    /// The traces of these bundles, and of the bundle that a failure's message begins with.
+    /// The traces of these bundles, and of the bundles that a failure's message is about.
     ///
     /// @param ids each `NAME VERSION`
     public synchronized List<String> traces(Collection<String> ids, String failure) {
         return traces.entrySet().stream()
-                .filter(one -> ids.contains(one.getKey()) || failure.startsWith(one.getKey() + " "))
+                .filter(one -> ids.contains(one.getKey())
+                        || failure.startsWith(one.getKey() + " ")
+                        || failure.contains(" " + one.getKey() + ": "))
                 .map(one -> "%s did not start:\n%s".formatted(one.getKey(), one.getValue()))
                 .toList();
     }

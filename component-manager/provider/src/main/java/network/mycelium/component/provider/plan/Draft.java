@@ -16,8 +16,7 @@ import network.mycelium.repository.BundleRef;
 /// @param install in the order of their start
 /// @param before the set and wiring that a failed change restores
 /// @param next the set and wiring after the change
-/// @param replaceFirst the old bundles must stop before the new ones start: one is a singleton, a fragment moves,
-///     or the new ones need a bundle that is rewired
+/// @param replaceFirst the old bundles stop before the new ones start; see [StopOrder]
 public record Draft(
         Plan plan,
         Optional<ComponentRecord> subject,

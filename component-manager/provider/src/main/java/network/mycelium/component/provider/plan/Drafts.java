@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,6 +79,8 @@ record Drafts(Change change, Inventory now, InstalledBundles installed, BundleSt
             String version = goal.replaced().map(ComponentRecord::version).orElseGet(() -> newest(goal));
             return unchanged(record.name(), version, goal.replaced(), warnings);
         }
+        var order = new StopOrder(now, solution, added, difference);
+        order.warning(change.order()).ifPresent(warnings::add);
         List<String> keep = record.bundles().stream()
                 .filter(now.digests()::contains)
                 .map(next::id)
@@ -91,7 +92,7 @@ record Drafts(Change change, Inventory now, InstalledBundles installed, BundleSt
                 install,
                 now.set(),
                 next,
-                mustReplaceFirst(solution, added, difference));
+                order.stopsFirst(change.order()));
     }
 
     private static boolean isSameVersion(Goal goal, ComponentRecord record) {
@@ -145,16 +146,6 @@ record Drafts(Change change, Inventory now, InstalledBundles installed, BundleSt
                 }
             }
         }
-    }
-
-    private boolean mustReplaceFirst(Solution solution, List<Resource> added, Difference difference) {
-        Set<Bundle> rewired = new HashSet<>(difference.rewire());
-        return rewired.stream().anyMatch(InstalledBundles::isFragment)
-                || added.stream()
-                        .filter(Resources::isSingleton)
-                        .anyMatch(bundle -> !now.named(Resources.name(bundle)).isEmpty())
-                || solution.graph().closure(added, bundle -> true).stream()
-                        .anyMatch(bundle -> bundle instanceof BundleRevision r && rewired.contains(r.getBundle()));
     }
 
     private ComponentRecord record(Solution solution, Resource root, Optional<ComponentRecord> replaced) {

@@ -330,8 +330,10 @@ public final class Planner {
                         throw new ComponentException(Kind.REJECTED, explain(one) + ".", e);
                     }
                 }
+                boolean isKnown = isOffered(new ComponentSpec(spec.name(), ANY)) || !goal.isLoad();
+                String why = isKnown ? e.getMessage() : "nothing offers it; `repo search` lists the components";
                 throw new ComponentException(
-                        Kind.UNRESOLVABLE, "%s cannot be loaded: %s.".formatted(spec.name(), e.getMessage()), e);
+                        Kind.UNRESOLVABLE, "%s cannot be loaded: %s.".formatted(spec.name(), why), e);
             }
         }
     }

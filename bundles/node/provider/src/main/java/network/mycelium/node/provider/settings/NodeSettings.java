@@ -124,6 +124,8 @@ public final class NodeSettings {
         Map<String, Setting> known =
                 Metatype.of(pid, described).map(Metatype::settings).orElse(Map.of());
         Map<String, Object> shown = new LinkedHashMap<>(settings.getOrDefault(pid, Map.of()));
+        // Only marks a configuration that exists for a feature's defaults.
+        shown.remove(".mycelium.feature");
         shown.replaceAll((key, value) -> isSecret(key, known) ? "(secret)" : shown(value));
         return shown;
     }

@@ -1,0 +1,61 @@
+package network.mycelium.component.provider.framework;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/// What the runtime DTO of a whiteboard says about services. All versions of the servlet and JAX-RS whiteboards name
+/// them by the public fields `serviceId` and `failureReason`, so it needs none of their classes.
+///
+/// @param serving the IDs of the services that are in use
+/// @param failures the reasons of the others, by ID
+/// @param unreadable why the runtime gave no DTO, or empty
+record WhiteboardReport(Set<Long> serving, Map<Long, Integer> failures, String unreadable) {
+    static WhiteboardReport unreadable(String why) {
+        return new WhiteboardReport(Set.of(), Map.of(), why);
+    }
+
+    /// @param runtime null if it has gone
+    static WhiteboardReport of(Object runtime) throws ReflectiveOperationException {
+        var report = new WhiteboardReport(new HashSet<>(), new HashMap<>(), "");
+        if (runtime != null) {
+            report.read(
+                    ServicePoll.invoke(runtime, "getRuntimeDTO"),
+                    null,
+                    Collections.newSetFromMap(new IdentityHashMap<>()));
+        }
+        return report;
+    }
+
+    /// @param inherited the failure of the enclosing context or application, or null
+    private void read(Object value, Integer inherited, Set<Object> seen) throws ReflectiveOperationException {
+        if (value instanceof Object[] several) {
+            for (Object one : several) {
+                read(one, inherited, seen);
+            }
+        } else if (value != null && value.getClass().getSimpleName().endsWith("DTO") && seen.add(value)) {
+            Map<String, Object> fields = new HashMap<>();
+            for (Field field : value.getClass().getFields()) {
+                if (!Modifier.isStatic(field.getModifiers())) {
+                    fields.put(field.getName(), field.get(value));
+                }
+            }
+            Integer failure = fields.get("failureReason") instanceof Integer own ? own : inherited;
+            if (fields.get("serviceId") instanceof Long id) {
+                if (failure == null) {
+                    serving.add(id);
+                } else {
+                    failures.put(id, failure);
+                }
+            }
+            for (Object part : fields.values()) {
+                read(part, failure, seen);
+            }
+        }
+    }
+}
