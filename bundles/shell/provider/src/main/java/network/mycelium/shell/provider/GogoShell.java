@@ -129,11 +129,12 @@ public final class GogoShell implements Shell {
         }
     }
 
-    private int call(List<String> words, InputStream in, CommandCall call, User user) {
+    private int call(List<String> typed, InputStream in, CommandCall call, User user) {
         PrintStream error = call.error();
         Called called;
         try {
             boot.await();
+            List<String> words = commands.fromKaraf(typed, error);
             called = find(words, error);
             called.command().check(user);
             checkFiles(called, user);
@@ -155,7 +156,7 @@ public final class GogoShell implements Shell {
             }
             record.begin(called.command(), called.arguments(), user);
         } catch (IOException | IllegalArgumentException | IllegalStateException | CommandFailure e) {
-            error.println(Words.asks(words, "--json") ? Json.error(e.getMessage()) : e.getMessage());
+            error.println(Words.asks(typed, "--json") ? Json.error(e.getMessage()) : e.getMessage());
             return CommandFailure.exitOf(e);
         } catch (InterruptedException e) {
             return CANCELLED;
@@ -193,6 +194,12 @@ public final class GogoShell implements Shell {
     /// Lines in Gogo's language may name such commands, too.
     private Object missing(CommandSession session, List<Object> words, User user) throws Exception {
         List<String> call = words.stream().map(String::valueOf).toList();
+        List<String> ours = commands.fromKaraf(call, System.err);
+        if (!ours.equals(call)) {
+            Called called = commands.get(ours);
+            return groups.function(session, called.command().name())
+                    .execute(session, new ArrayList<>(called.arguments()));
+        }
         // Gogo does not know aliases.
         Called called = commands.find(call.subList(0, 1))
                 .filter(found -> found.command().ours() && call.getFirst().contains(":"))

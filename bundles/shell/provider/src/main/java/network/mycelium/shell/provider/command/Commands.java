@@ -1,6 +1,7 @@
 package network.mycelium.shell.provider.command;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.lang.reflect.InvocationTargetException;
@@ -155,6 +156,23 @@ public final class Commands {
         return find(all(), words);
     }
 
+    /// The equivalent of a Karaf command that no bundle provides; else the same arguments.
+    ///
+    /// @param told gets a line that names the equivalent
+    /// @throws UsageException with the equivalent, if that cannot be run in its place
+    public List<String> fromKaraf(List<String> words, PrintStream told) {
+        return karafName(words)
+                .map(name -> KarafCommands.translate(name, words, told))
+                .orElse(words);
+    }
+
+    private Optional<String> karafName(List<String> words) {
+        return KarafCommands.name(words)
+                .filter(name -> find(List.of(name))
+                        .or(() -> findLoadable(List.of(name)))
+                        .isEmpty());
+    }
+
     /// The same among those that would come with a component.
     public Optional<Called> findLoadable(List<String> words) {
         String[] name = name(words);
@@ -169,10 +187,11 @@ public final class Commands {
 
     /// Whether they call a command that reads them itself, be it one that is still to come.
     public boolean isCall(List<String> words) {
-        return find(words)
-                .or(() -> findLoadable(words))
-                .map(called -> called.command().ours())
-                .orElseGet(() -> !patience(words).isZero());
+        return karafName(words).isPresent()
+                || find(words)
+                        .or(() -> findLoadable(words))
+                        .map(called -> called.command().ours())
+                        .orElseGet(() -> !patience(words).isZero());
     }
 
     public static Optional<Called> find(Map<String, KnownCommand> all, List<String> words) {
