@@ -94,6 +94,8 @@ class ExtendersIT {
             node.send("component", "load", extender).ok();
         }
         awaitServer();
+        offer(TestBundle.named("test.taken", "1.0.0").add("Web-ContextPath", "/taken"));
+        node.send("component", "load", "test.taken").ok();
     }
 
     @AfterAll
@@ -176,14 +178,13 @@ class ExtendersIT {
                       <bean id="page" class="test.blueprint.Page" init-method="init"/>
                     </blueprint>""".formatted(path)));
             case "web" ->
-                bundle.add("Web-ContextPath", "/web")
-                        .file("WEB-INF/web.xml", TestBundle.text("""
+                bundle.add("Web-ContextPath", broken ? "/taken" : "/web").file("WEB-INF/web.xml", TestBundle.text("""
                     <web-app xmlns="http://xmlns.jcp.org/xml/ns/javaee" version="3.1">
                       <servlet><servlet-name>page</servlet-name><servlet-class>test.web.Page</servlet-class></servlet>
                       <servlet-mapping>
-                        <servlet-name>%s</servlet-name><url-pattern>/version</url-pattern>
+                        <servlet-name>page</servlet-name><url-pattern>/version</url-pattern>
                       </servlet-mapping>
-                    </web-app>""".formatted(broken ? "<" : "page")));
+                    </web-app>"""));
             case "alias" ->
                 bundle.add("Import-Package", "org.osgi.service.http").activator("""
                     new Page().init();
@@ -195,7 +196,9 @@ class ExtendersIT {
                                 "javax.servlet.Servlet",
                                 "Page",
                                 "osgi.http.whiteboard.servlet.pattern",
-                                broken ? "/a*b/*.c" : path),
+                                path,
+                                "osgi.http.whiteboard.context.select",
+                                "(osgi.http.whiteboard.context.name=%s)".formatted(broken ? "none" : "default")),
                         "");
             default ->
                 bundle.add("Import-Package", "javax.ws.rs")
@@ -225,7 +228,7 @@ class ExtendersIT {
     @ParameterizedTest(name = "{0}")
     @CsvSource({
         "blueprint, its Blueprint container failed, no disk",
-        "web, its web application /web, failed",
+        "web, its web application /taken, another bundle uses",
         "alias, did not start, no disk",
         "servlet, servlet whiteboard service, is not served",
         "rest, JAX-RS whiteboard service, its properties are invalid"

@@ -38,7 +38,7 @@ record WhiteboardReport(Set<Long> serving, Map<Long, Integer> failures, String u
             for (Object one : several) {
                 read(one, inherited, seen);
             }
-        } else if (value != null && value.getClass().getSimpleName().endsWith("DTO") && seen.add(value)) {
+        } else if (value != null && isDto(value.getClass()) && seen.add(value)) {
             Map<String, Object> fields = new HashMap<>();
             for (Field field : value.getClass().getFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
@@ -57,5 +57,10 @@ record WhiteboardReport(Set<Long> serving, Map<Long, Integer> failures, String u
                 read(part, failure, seen);
             }
         }
+    }
+
+    /// By the name of the base class, which the runtime may take from another bundle. Aries uses anonymous subclasses.
+    private static boolean isDto(Class<?> type) {
+        return type != null && (type.getName().equals("org.osgi.dto.DTO") || isDto(type.getSuperclass()));
     }
 }
