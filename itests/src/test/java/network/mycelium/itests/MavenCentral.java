@@ -7,24 +7,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /// Fetches jars with Maven itself, so that its settings, mirrors and local repository apply.
 final class MavenCentral {
     private MavenCentral() {}
 
-    /// @param coordinates each `GROUP:ARTIFACT:VERSION`
+    /// @param coordinates each `GROUP:ARTIFACT:VERSION[:TYPE]`
     /// @return copies in the directory, by coordinates
     static Map<String, Path> fetch(List<String> coordinates, Path directory) throws IOException, InterruptedException {
         Map<String, Path> jars = new LinkedHashMap<>();
-        coordinates.forEach(one -> jars.put(
-                one, directory.resolve(one.substring(one.indexOf(':') + 1).replace(':', '-') + ".jar")));
-        String items = coordinates.stream()
-                .map(one -> one.split(":", 3))
-                .map(parts ->
-                        "<artifactItem><groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version></artifactItem>"
-                                .formatted(parts[0], parts[1], parts[2]))
-                .collect(Collectors.joining("\n"));
+        var items = new StringBuilder();
+        for (String one : coordinates) {
+            String[] parts = (one + ":jar").split(":", -1);
+            jars.put(one, directory.resolve("%s-%s.%s".formatted(parts[1], parts[2], parts[3])));
+            items.append("<artifactItem><groupId>%s</groupId><artifactId>%s</artifactId>".formatted(parts[0], parts[1]))
+                    .append("<version>%s</version><type>%s</type></artifactItem>".formatted(parts[2], parts[3]));
+        }
         Path pom = Files.writeString(Files.createDirectories(directory).resolve("pom.xml"), """
                 <project>
                   <modelVersion>4.0.0</modelVersion>

@@ -30,7 +30,8 @@ class JrePackagesTest {
                 Map.entry(Constants.FRAMEWORK_BOOTDELEGATION, JrePackages.BOOT_DELEGATION),
                 Map.entry("felix.bootdelegation.implicit", "false"),
                 Map.entry("felix.service.urlhandlers", "false"));
-        FrameworkFactory factory = ServiceLoader.load(FrameworkFactory.class).iterator().next();
+        FrameworkFactory factory =
+                ServiceLoader.load(FrameworkFactory.class).iterator().next();
         framework = factory.newFramework(properties);
         framework.start();
     }
