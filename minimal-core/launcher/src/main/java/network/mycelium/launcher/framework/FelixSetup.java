@@ -67,6 +67,8 @@ final class FelixSetup {
         config.put(Constants.FRAMEWORK_BEGINNING_STARTLEVEL, Integer.toString(startLevel));
         config.put(Constants.FRAMEWORK_SYSTEMPACKAGES_EXTRA, JrePackages.VERSIONED + "," + JrePackages.JAAS);
         config.put(Constants.FRAMEWORK_BOOTDELEGATION, JrePackages.BOOT_DELEGATION);
+        // Boot delegation then also reaches the JAAS classes in the launcher.
+        config.put(Constants.FRAMEWORK_BUNDLE_PARENT, Constants.FRAMEWORK_BUNDLE_PARENT_FRAMEWORK);
         // A bundle that would not stop stays until the node restarts; its successor may have the same name and
         // version.
         config.put(Constants.FRAMEWORK_BSNVERSION, Constants.FRAMEWORK_BSNVERSION_MULTIPLE);

@@ -18,7 +18,8 @@ final class JrePackages {
     /// `com.sun` classes through the context class loader. `javax.sql` refers to the JRE's `javax.transaction.xa`.
     /// Events of Jdbi are classes of the flight recorder.
     static final String BOOT_DELEGATION = "jdk.jfr,jdk.jfr.*,sun.*,com.sun.*,jdk.internal.reflect,"
-            + "javax.transaction.xa,javax.xml.crypto,javax.xml.crypto.*,javax.security.cert";
+            + "javax.transaction.xa,javax.xml.crypto,javax.xml.crypto.*,javax.security.cert,"
+            + "org.apache.karaf.jaas.boot,org.apache.karaf.jaas.boot.principal";
 
     private JrePackages() {}
 }
