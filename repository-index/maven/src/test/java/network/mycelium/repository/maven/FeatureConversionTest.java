@@ -320,6 +320,7 @@ class FeatureConversionTest {
                 "<configfile finalname=\"${user.home}/a\">mvn:org.example/a/1</configfile>|invalid finalname",
                 "<configfile finalname=\"deploy/a.jar\">mvn:org.example/a/1</configfile>|Make it a <bundle>",
                 "<configfile finalname=\"etc/a.conf\">mvn:org.example/a/1</configfile>|node's own settings",
+                "<configfile finalname=\"etc/authorized_keys\">mvn:org.example/a/1</configfile>|node's own settings",
                 "<library>mvn:org.example/a/1</library>|Make it a <bundle>",
                 "<scoping/>|<scoping> is not supported",
                 "<requirement>x;filter:=\"(a\"</requirement>|invalid requirement",

@@ -236,7 +236,7 @@ public record FeaturesFile(List<Feature> features, List<Link> repositories) {
                     "invalid finalname \"%s\": expected a path inside ${karaf.etc} or ${karaf.data}"
                             .formatted(finalName));
         }
-        if (name.matches("karaf\\.etc/(network\\.mycelium\\..*|[^/]*\\.conf)")) {
+        if (name.matches("karaf\\.etc/(network\\.mycelium\\..*|[^/]*\\.conf|authorized_keys|container-.*)")) {
             throw new IllegalArgumentException(
                     "the <configfile> %s would be read as the node's own settings. Choose another name"
                             .formatted(finalName));

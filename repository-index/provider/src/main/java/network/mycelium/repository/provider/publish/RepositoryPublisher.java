@@ -25,6 +25,7 @@ import network.mycelium.repository.BundleDelta;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleRef.Chunk;
 import network.mycelium.repository.DeltaEncoder;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.Publisher;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -149,8 +150,8 @@ public final class RepositoryPublisher implements Publisher {
             if (before != null && !before.ref().sha256().equals(resource.ref().sha256())) {
                 throw new RepositoryException(
                         Kind.CONFLICT,
-                        "%s (%s) is published already with another content. A version never changes: raise Bundle-Version."
-                                .formatted(resource.ref().id(), bundle.source()));
+                        "%s (%s) is published already with another content. A version never changes: raise %s."
+                                .formatted(resource.ref().id(), bundle.source(), FeatureManifest.isFeature(resource) ? "the version of the feature" : "Bundle-Version"));
             }
             AtomicFiles.write(repository.resolve(file(resource.ref())), out -> {
                 // What was signed is what is published, should the file have changed since.
