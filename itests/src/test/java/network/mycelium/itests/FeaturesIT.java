@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,9 +72,12 @@ class FeaturesIT {
                             xmlns:jaxrs="http://cxf.apache.org/blueprint/jaxrs">
                           <cm:property-placeholder persistent-id="test.orders" update-strategy="reload"/>
                           <reference id="source" interface="javax.sql.DataSource" filter="(dataSourceName=orders)"/>
-                          <jaxrs:server address="/orders"><jaxrs:serviceBeans>
-                            <bean class="test.orders.Orders"><argument ref="source"/><argument value="${greeting}"/></bean>
-                          </jaxrs:serviceBeans></jaxrs:server>
+                          <bean id="orders" class="test.orders.Orders">
+                            <argument ref="source"/><argument value="${greeting}"/>
+                          </bean>
+                          <jaxrs:server id="server" address="/orders">
+                            <jaxrs:serviceBeans><ref component-id="orders"/></jaxrs:serviceBeans>
+                          </jaxrs:server>
                         </blueprint>
                         """))
                 .write(temp);
@@ -111,7 +115,7 @@ class FeaturesIT {
 
     private void awaitAnswer(NodeProcess node, String expected) {
         URI orders = URI.create("http://127.0.0.1:%d/cxf/orders".formatted(ports.get(node)));
-        await().atMost(TestNetwork.SLOWLY)
+        await().atMost(Duration.ofMinutes(3))
                 .ignoreExceptionsInstanceOf(IOException.class)
                 .untilAsserted(() -> {
                     try (InputStream in = orders.toURL().openStream()) {
@@ -238,6 +242,11 @@ class FeaturesIT {
             }
             first.send("network", "direct", "orders@1.0.0").ok();
             all.forEach(node -> awaitAnswer(node, "hello 1.0.0"));
+
+            assertThat(first.home.resolve("log/node.0.log"))
+                    .content()
+                    .contains("HikariPool-1")
+                    .doesNotContain("HikariPool-2");
 
             Path edited = Files.writeString(first.home.resolve("config/notes.txt"), "mine");
             first.send("network", "import", features("1.1.0", "")).ok();

@@ -19,6 +19,8 @@ import org.osgi.framework.hooks.service.ListenerHook.ListenerInfo;
 final class ServiceVisibility implements FindHook, EventListenerHook {
     private static final String ADMIN = "org.osgi.service.cm.ConfigurationAdmin";
     private static final String STORE = "org.apache.felix.cm.PersistenceManager";
+    /// With the core's H2 beside its own, Pax JDBC would open each of an application's databases twice.
+    private static final String DRIVER = "org.osgi.service.jdbc.DataSourceFactory";
 
     /// The node's own bundles get these from the core.
     private static final Set<String> OF_THE_CORE = Set.of(
@@ -87,11 +89,20 @@ final class ServiceVisibility implements FindHook, EventListenerHook {
             return !own.isCore(consumer) && own.contains(provider) && isAdmin(consumer);
         }
         if (own.isCore(provider)) {
-            return type.equals(STORE) && !own.isCore(consumer);
+            return (type.equals(STORE) && !own.isCore(consumer))
+                    || (type.equals(DRIVER) && !own.contains(consumer) && hasLoadedVersion(provider));
         }
         return OF_THE_CORE.contains(type)
                 ? own.contains(consumer)
                 : own.isCore(consumer) && (NOT_FOR_THE_CORE.contains(type) || hooks.isGuarded(service, type));
+    }
+
+    private boolean hasLoadedVersion(Bundle core) {
+        BundleContext context = core.getBundleContext();
+        return context != null
+                && Stream.of(context.getBundles())
+                        .anyMatch(other ->
+                                !own.isCore(other) && core.getSymbolicName().equals(other.getSymbolicName()));
     }
 
     private static boolean isAdmin(Bundle bundle) {

@@ -151,7 +151,12 @@ public final class RepositoryPublisher implements Publisher {
                 throw new RepositoryException(
                         Kind.CONFLICT,
                         "%s (%s) is published already with another content. A version never changes: raise %s."
-                                .formatted(resource.ref().id(), bundle.source(), FeatureManifest.isFeature(resource) ? "the version of the feature" : "Bundle-Version"));
+                                .formatted(
+                                        resource.ref().id(),
+                                        bundle.source(),
+                                        FeatureManifest.isFeature(resource)
+                                                ? "the version of the feature"
+                                                : "Bundle-Version"));
             }
             AtomicFiles.write(repository.resolve(file(resource.ref())), out -> {
                 // What was signed is what is published, should the file have changed since.
