@@ -32,6 +32,14 @@ public interface ComponentManager {
     /// What a change would do, without doing it.
     Plan plan(Change change) throws ComponentException;
 
+    /// As [#plan(Change)]. An interrupt of the thread ends the search for bundles.
+    ///
+    /// @param progress told every few seconds how far a long search is
+    /// @since 3.13
+    default Plan plan(Change change, Progress progress) throws ComponentException {
+        return plan(change);
+    }
+
     /// Does what the plan says, or nothing: on any failure the node is as it was before.
     ///
     /// @param progress told in words how far it is

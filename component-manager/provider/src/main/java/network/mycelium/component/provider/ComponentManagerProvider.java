@@ -246,7 +246,12 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
 
     @Override
     public Plan plan(Change change) throws ComponentException {
-        return plans.plan(change);
+        return plan(change, Progress.NONE);
+    }
+
+    @Override
+    public Plan plan(Change change, Progress progress) throws ComponentException {
+        return plans.plan(change, progress);
     }
 
     @Override

@@ -23,10 +23,10 @@ final class Plans {
         this.preparation = preparation;
     }
 
-    Plan plan(Change change) throws ComponentException {
+    Plan plan(Change change, Progress progress) throws ComponentException {
         changes.lock().lock();
         try {
-            Draft draft = changes.draft(change);
+            Draft draft = changes.draft(change, progress);
             lastDraft = draft;
             lastHolders = changes.runtimes().holders();
             return draft.plan();

@@ -22,11 +22,11 @@ class PlansTest {
             var leases = new Leases(bench.changes, preparation, () -> {});
             var unload = new Change(Change.Kind.UNLOAD, "a", Workbench.OPERATOR, false);
 
-            Plan plan = plans.plan(unload);
+            Plan plan = plans.plan(unload, Progress.NONE);
             try (Lease _ = leases.acquire("a", "latecomer")) {
                 assertThatThrownBy(() -> plans.run(plan, Progress.NONE)).hasMessageContaining("held by latecomer");
             }
-            plans.run(plans.plan(unload), Progress.NONE);
+            plans.run(plans.plan(unload, Progress.NONE), Progress.NONE);
 
             assertThat(bench.installed.all()).isEmpty();
             leases.close();

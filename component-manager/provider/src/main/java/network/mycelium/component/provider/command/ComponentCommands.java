@@ -106,7 +106,7 @@ public final class ComponentCommands implements CommandGroup {
                         .access(Access.READ_ONLY)
                         .answers(PLAN)
                         .example("load ipfs")
-                        .runs(a -> show(manager.plan(change(a.get("CHANGE", Change.Kind.class), a)))),
+                        .runs((a, out) -> show(plan(change(a.get("CHANGE", Change.Kind.class), a), a, out))),
                 command(Change.Kind.LOAD, "Load a component and keep it across restarts"),
                 command(Change.Kind.UNLOAD, "Unload a component, unless something else still needs it"),
                 command(Change.Kind.UPDATE, "Update a component or a library, and rewire its dependents"),
@@ -248,14 +248,19 @@ public final class ComponentCommands implements CommandGroup {
         return Table.single(values);
     }
 
+    private Plan plan(Change change, Arguments arguments, PrintStream out) throws ComponentException {
+        return manager.plan(
+                change, arguments.has("--json") ? ComponentManager.Progress.NONE : text -> out.println("  " + text));
+    }
+
     private Object apply(Change change, Arguments arguments, PrintStream out) throws ComponentException {
         if (arguments.has("--dry-run")) {
-            return show(manager.plan(change));
+            return show(plan(change, arguments, out));
         }
         awaitOtherChange(arguments.has("--json") ? _ -> {} : out::println);
         for (int tries = 1; ; tries++) {
             try {
-                return run(manager.plan(change), arguments, out);
+                return run(plan(change, arguments, out), arguments, out);
             } catch (ComponentException e) {
                 // The network directs something meanwhile. Nobody chose this very plan, so a newer one does.
                 if (e.kind() != ComponentException.Kind.STALE || tries == MOST_PLANS) {
