@@ -9,8 +9,9 @@ import network.mycelium.spores.Transaction.Outcome;
 /// A session for transactions that nobody opened one for: it is only there so that they are done once. It opens
 /// with the first of them, and nobody renews it, so a node that writes nothing says nothing.
 final class SharedSession {
-    /// For so long after its last use, a session serves another call.
-    private static final Duration SPARE = Duration.ofSeconds(30);
+    /// For so long after its last use, a session serves another call. While it lives, every voter writes to its
+    /// disk each second.
+    private static final Duration SPARE = Duration.ofSeconds(10);
 
     private final Caller caller;
     /// Guarded by this; null until one is needed.
