@@ -71,7 +71,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         Map<String, Object> values = ConfigValues.read(context);
         synchronized (lock()) {
             plugin(REMOVE_RANKING, this::removeDefaults);
-            plugin(FILL_RANKING, properties -> fill(properties, defaults()));
+            plugin(FILL_RANKING, this::complete);
             supplier = context.registerService(
                     ConfigurationListener.class,
                     this,
@@ -144,6 +144,21 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
                 String key = mark.substring(mark.indexOf(':') + 1);
                 if (mark.equals(mark(key, properties.get(key)))) {
                     properties.remove(key);
+                }
+            }
+        }
+    }
+
+    /// Settings get the types of a bundle's metatype. Karaf hands an untyped configuration over as text, and bundles
+    /// such as Pax Web rely on that.
+    private void complete(Dictionary<String, Object> properties) {
+        Map<String, Object> defaults = defaults();
+        fill(properties, defaults);
+        if (defaults.values().stream().allMatch(String.class::isInstance)) {
+            for (String key : Collections.list(properties.keys())) {
+                Object value = properties.get(key);
+                if (!key.startsWith(".") && (value instanceof Number || value instanceof Boolean)) {
+                    properties.put(key, value.toString());
                 }
             }
         }
