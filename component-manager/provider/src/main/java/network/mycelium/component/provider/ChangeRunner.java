@@ -80,7 +80,14 @@ final class ChangeRunner {
             throw new ComponentException(Kind.STORAGE, journal.refusal());
         }
         Map<String, BundleStore.Content> bytes = fetcher.loadAll(draft.install(), progress);
-        return new Attempt(draft, bytes, progress).run();
+        var attempt = new Attempt(draft, bytes, progress);
+        try {
+            return attempt.run();
+        } catch (ComponentException e) {
+            Draft again = draft.retryAfter(e).filter(_ -> !attempt.stoppedOld).orElseThrow(() -> e);
+            progress.report("a port or lock is in use: stopping the old version first");
+            return new Attempt(again, bytes, progress).run();
+        }
     }
 
     /// Installs and starts whatever the set runs and the framework lacks.

@@ -218,7 +218,7 @@ class ModuleLayerTest {
     }
 
     private static TestBundle listener(String version) {
-        return TestBundle.named("a", version)
+        return TestBundle.component("a", version)
                 .activator(Listens.class)
                 .add("Import-Package", "network.mycelium.component");
     }

@@ -3,8 +3,12 @@ package network.mycelium.component.provider.plan;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.mycelium.component.Plan;
+import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
@@ -25,6 +29,21 @@ public record Draft(
         NodeSet before,
         NodeSet next,
         boolean replaceFirst) {
+    /// How the JDK reports a port or a file lock that the old version may hold.
+    private static final Pattern IN_USE =
+            Pattern.compile("BindException|Address already in use|OverlappingFileLockException");
+
+    /// The same with the old version stopping first, if a component failed beside it on a port or a file lock.
+    public Optional<Draft> retryAfter(Throwable failure) {
+        boolean retries = !replaceFirst
+                && plan.change().order() == UpdateOrder.AUTOMATIC
+                && !plan.stop().isEmpty()
+                && Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(cause -> IN_USE.matcher(cause.toString()).find());
+        return retries
+                ? Optional.of(new Draft(plan, subject, replaced, install, before, next, true))
+                : Optional.empty();
+    }
 
     /// The same, after which the component that goes stays in the set as this record.
     public Draft keeping(ComponentRecord record) {
