@@ -30,58 +30,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("bundles")
 @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FeaturesIT {
-    private static final String JAX_RS = "jakarta.ws.rs:jakarta.ws.rs-api:2.1.6";
     private static final String CM = "org.osgi:org.osgi.service.cm:1.6.1";
 
     @TempDir
     Path temp;
 
     private final Map<NodeProcess, Integer> ports = new HashMap<>();
-
-    /// Counts its requests in a database that lives as long as its pool.
-    private Path orders(String version) throws Exception {
-        return TestBundle.named("test.orders", version)
-                .compiledWith(
-                        MavenCentral.fetch(List.of(JAX_RS), temp.resolve("api")).get(JAX_RS))
-                .add("Import-Package", "javax.ws.rs,javax.sql")
-                .source("test.orders.Orders", """
-                        package test.orders;
-                        @javax.ws.rs.Path("/")
-                        public class Orders {
-                            private final javax.sql.DataSource source;
-                            private final String greeting;
-                            public Orders(javax.sql.DataSource source, String greeting) {
-                                this.source = source;
-                                this.greeting = greeting;
-                            }
-                            @javax.ws.rs.GET
-                            public String count() throws Exception {
-                                try (var connection = source.getConnection(); var sql = connection.createStatement()) {
-                                    sql.execute("create table if not exists seen(version varchar primary key)");
-                                    sql.execute("merge into seen values ('%s')");
-                                    var rows = sql.executeQuery("select listagg(version, ' ') from seen");
-                                    rows.next();
-                                    return greeting + " " + rows.getString(1);
-                                }
-                            }
-                        }
-                        """.formatted(version))
-                .file("OSGI-INF/blueprint/orders.xml", TestBundle.text("""
-                        <blueprint xmlns="http://www.osgi.org/xmlns/blueprint/v1.0.0"
-                            xmlns:cm="http://aries.apache.org/blueprint/xmlns/blueprint-cm/v1.1.0"
-                            xmlns:jaxrs="http://cxf.apache.org/blueprint/jaxrs">
-                          <cm:property-placeholder persistent-id="test.orders" update-strategy="reload"/>
-                          <reference id="source" interface="javax.sql.DataSource" filter="(dataSourceName=orders)"/>
-                          <bean id="orders" class="test.orders.Orders">
-                            <argument ref="source"/><argument value="${greeting}"/>
-                          </bean>
-                          <jaxrs:server id="server" address="/orders">
-                            <jaxrs:serviceBeans><ref component-id="orders"/></jaxrs:serviceBeans>
-                          </jaxrs:server>
-                        </blueprint>
-                        """))
-                .write(temp);
-    }
 
     private String features(String version, String more) throws Exception {
         Files.writeString(temp.resolve("source.cfg"), """
@@ -109,7 +63,7 @@ class FeaturesIT {
                   </feature>
                 </features>
                 """.formatted(
-                                version, orders(version).toUri(), more))
+                        version, OrdersBundle.write(temp, version, false).toUri(), more))
                 .toString();
     }
 

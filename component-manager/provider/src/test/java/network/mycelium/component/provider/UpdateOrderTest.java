@@ -25,6 +25,7 @@ import network.mycelium.component.provider.plan.Draft;
 import network.mycelium.component.provider.plan.Planner;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,6 +148,7 @@ class UpdateOrderTest {
     }
 
     @ParameterizedTest
+    @Tag("slow")
     @MethodSource("habits")
     void a_foreign_bundle_works_after_an_update_a_failed_one_and_a_rollback(
             Class<? extends BundleActivator> activator, String name) throws Exception {
