@@ -256,6 +256,7 @@ class ExtendersIT {
         node.send("component", "restart", name).ok();
         assertThat(get(path)).isEqualTo("1.1.0");
         assertThat(status(name)).isEqualTo("1.1.0 ACTIVE");
+        assertThat(node.send("component", "diag", name).ok().out()).doesNotContain("[not required to be ready]");
         node.send("component", "unload", name).ok();
     }
 

@@ -1,11 +1,14 @@
 package network.mycelium.component.provider.framework;
 
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,6 +19,14 @@ import java.util.Set;
 /// @param failures the reasons of the others, by ID
 /// @param unreadable why the runtime gave no DTO, or empty
 record WhiteboardReport(Set<Long> serving, Map<Long, Integer> failures, String unreadable) {
+    private static final List<String> SERVLET_PARTS = List.of(
+            "ServletContext",
+            "FailedServletContext",
+            "FailedServlet",
+            "FailedResource",
+            "FailedFilter",
+            "FailedListener");
+
     static WhiteboardReport unreadable(String why) {
         return new WhiteboardReport(Set.of(), Map.of(), why);
     }
@@ -24,12 +35,28 @@ record WhiteboardReport(Set<Long> serving, Map<Long, Integer> failures, String u
     static WhiteboardReport of(Object runtime) throws ReflectiveOperationException {
         var report = new WhiteboardReport(new HashSet<>(), new HashMap<>(), "");
         if (runtime != null) {
-            report.read(
-                    ServicePoll.invoke(runtime, "getRuntimeDTO"),
-                    null,
-                    Collections.newSetFromMap(new IdentityHashMap<>()));
+            Object dto = ServicePoll.invoke(runtime, "getRuntimeDTO");
+            report.read(parts(dto), null, Collections.newSetFromMap(new IdentityHashMap<>()));
         }
         return report;
+    }
+
+    /// Pax Web's API bundle does not import the type of the field `serviceDTO`, so reflection cannot list the fields of
+    /// its servlet runtime DTO. A handle resolves only the field that it names.
+    private static Object parts(Object dto) throws ReflectiveOperationException {
+        Class<?> type = dto.getClass();
+        if (!type.getName().matches("org\\.osgi\\.service\\.(http|servlet)\\.runtime\\.dto\\.RuntimeDTO")) {
+            return dto;
+        }
+        List<Object> parts = new ArrayList<>();
+        for (String part : SERVLET_PARTS) {
+            Class<?> element = Class.forName(type.getPackageName() + "." + part + "DTO", false, type.getClassLoader());
+            String field = Character.toLowerCase(part.charAt(0)) + part.substring(1) + "DTOs";
+            parts.add((Object) MethodHandles.publicLookup()
+                    .findVarHandle(type, field, element.arrayType())
+                    .get(dto));
+        }
+        return parts.toArray();
     }
 
     /// @param inherited the failure of the enclosing context or application, or null

@@ -1,11 +1,14 @@
 package network.mycelium.component.provider.framework;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import network.mycelium.component.provider.framework.ExtenderFinding.Weight;
 import network.mycelium.component.provider.framework.Whiteboard.Cause;
@@ -18,6 +21,8 @@ import org.osgi.framework.ServiceReference;
 
 /// Whether the servlets and JAX-RS resources that a bundle registers are served. Thread-safe.
 final class WhiteboardServices {
+    private static final Logger LOG = System.getLogger(WhiteboardServices.class.getName());
+
     /// How long a report is trusted in which all is well. Building the DTOs is slow.
     private static final Duration GOOD_AGE = Duration.ofSeconds(10);
 
@@ -25,12 +30,19 @@ final class WhiteboardServices {
 
     private final BundleContext context;
     private final ServicePoll<WhiteboardReport> poll;
+    private final AtomicReference<String> lastFailure = new AtomicReference<>();
 
     /// @param timeout after which a runtime without progress counts as unreadable
     WhiteboardServices(BundleContext context, Supplier<Duration> timeout) {
         this.context = context;
-        this.poll = new ServicePoll<>(
-                context, "whiteboard report", timeout, WhiteboardReport::of, WhiteboardReport::unreadable);
+        this.poll = new ServicePoll<>(context, "whiteboard report", timeout, WhiteboardReport::of, this::unreadable);
+    }
+
+    private WhiteboardReport unreadable(String why) {
+        if (!why.equals(lastFailure.getAndSet(why))) {
+            LOG.log(Level.WARNING, "a whiteboard gives no report, so its services are not checked: {0}", why);
+        }
+        return WhiteboardReport.unreadable(why);
     }
 
     /// @param bundle is active

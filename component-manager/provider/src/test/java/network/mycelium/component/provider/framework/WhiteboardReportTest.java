@@ -18,7 +18,7 @@ class WhiteboardReportTest {
         public int failureReason = 3;
     }
 
-    private record Runtime(Served root) {
+    private record Board(Served root) {
         Served getRuntimeDTO() {
             return root;
         }
@@ -34,7 +34,7 @@ class WhiteboardReportTest {
     void services_are_found_at_any_depth_and_fail_with_what_encloses_them() throws Exception {
         Served application = with(new Served() {}, 2, with(new Served(), 3));
         Served failed = with(new Failed(), 4, with(new Served(), 5));
-        var runtime = new Runtime(with(new Served(), 1, application, failed, null));
+        var runtime = new Board(with(new Served(), 1, application, failed, null));
 
         WhiteboardReport report = WhiteboardReport.of(runtime);
 
