@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -181,10 +182,14 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     private void store() throws IOException, InvalidSyntaxException {
         Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
         Dictionary<String, Object> properties = found == null ? new Hashtable<>() : found[0].getProperties();
+        Map<String, Object> before = copy(properties);
         removeDefaults(properties);
         if (!suppliers().isEmpty()) {
             properties.put(MARK, fill(properties, defaults()));
-            (found == null ? create() : found[0]).updateIfDifferent(properties);
+            // Configuration Admin has no atomic update, so a needless one could undo the operator's next change.
+            if (found == null || !hasValues(before, properties)) {
+                (found == null ? create() : found[0]).update(properties);
+            }
         } else if (found != null && isEmpty(found[0].getProcessedProperties(null))) {
             found[0].delete();
         } else if (found != null) {
@@ -193,6 +198,18 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             }
             found[0].update(properties);
         }
+    }
+
+    private static Map<String, Object> copy(Dictionary<String, Object> properties) {
+        Map<String, Object> copy = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        Collections.list(properties.keys()).forEach(key -> copy.put(key, properties.get(key)));
+        return copy;
+    }
+
+    private static boolean hasValues(Map<String, Object> stored, Dictionary<String, Object> wanted) {
+        return stored.size() == wanted.size()
+                && Collections.list(wanted.keys()).stream()
+                        .allMatch(key -> key.equals(MARK) || Objects.deepEquals(stored.get(key), wanted.get(key)));
     }
 
     private Configuration create() throws IOException {
