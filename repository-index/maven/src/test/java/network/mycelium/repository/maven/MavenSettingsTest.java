@@ -143,7 +143,7 @@ class MavenSettingsTest {
         String features = "<features><feature name=\"f\"><bundle>%s</bundle></feature></features>";
         maven.put("features.xml", features.formatted(url + "/org/example/app/1.0/app-1.0.jar"));
         assertThat(byId(maven.convert(url + "/org/example/features.xml")))
-                .containsOnlyKeys("app 1.0.0", "feature.f 0.0.0");
+                .containsOnlyKeys("app 1.0.0", "karaf.feature.f 0.0.0");
         maven.put("features.xml", features.formatted(jar.toUri()));
         assertThatThrownBy(() -> maven.convert(url + "/org/example/features.xml"))
                 .hasMessageContaining("may not name local files");
