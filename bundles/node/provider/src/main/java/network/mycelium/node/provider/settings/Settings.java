@@ -292,6 +292,8 @@ public final class Settings {
                     .filter(pid -> !now.values().containsKey(pid) && !now.isUnreadable(pid))
                     .forEach(this::forget);
             problems = now.problems();
+            // The files may return to their earlier stamps before the next poll, as when a new one is deleted.
+            done = null;
             watch.wake();
         } finally {
             lock.unlock();

@@ -66,6 +66,16 @@ class SettingsTest {
     }
 
     @Test
+    void a_file_that_is_deleted_before_the_next_poll_is_no_longer_applied() throws Exception {
+        node.look();
+        node.settings.change("test.known", Map.of("port", Optional.of("22")));
+        assertThat(held("test.known").get("port")).isEqualTo(22);
+        Files.delete(node.file("test.known.conf"));
+        node.look();
+        assertThat(held("test.known")).isNull();
+    }
+
+    @Test
     void who_asks_for_mistakes_does_not_bring_half_a_file_into_force() throws Exception {
         node.write("test.known.conf", "port = 22\nhos");
         assertThat(node.problems()).singleElement().asString().contains("line 2: it has no =");
