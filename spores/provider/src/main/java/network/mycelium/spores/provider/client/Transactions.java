@@ -93,9 +93,9 @@ final class Transactions {
     }
 
     /// Reads the first key of a range, and asks the leader how long the session still lives. A read does not wait for
-    /// uncommitted entries, and the group's time pauses behind them. So this extends [#left]
-    /// while a heartbeat
-    /// waits in the log.
+    /// uncommitted entries, and the group's time pauses behind them. So this extends [#left] while
+    /// a heartbeat waits in
+    /// the log.
     List<KeyValue> confirm(Range range, Duration timeout) throws CoordinationException {
         Answered<Found> read = caller.askTimed(new Read(range, 1, false, id), timeout, Found.class);
         long millis =
