@@ -44,7 +44,7 @@ public final class MemoryFolder {
             empty = files.findAny().isEmpty();
         }
         if (empty && Mounts.isPoint(path)) {
-            Tool.run(List.of("umount", path.toString()));
+            Mounts.unmount(path);
             Files.delete(path);
         }
     }

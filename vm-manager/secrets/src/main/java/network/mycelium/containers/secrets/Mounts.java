@@ -3,15 +3,51 @@ package network.mycelium.containers.secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.thread.Uninterruptible;
 
 /// What is mounted on this machine.
 public final class Mounts {
+    private static final Duration BUSY_TIMEOUT = Duration.ofSeconds(10);
+
     private Mounts() {}
 
     /// Whether a directory is a mount point.
     public static boolean isPoint(Path folder) throws IOException {
         return Files.exists(folder)
                 && !device(folder).equals(device(folder.toAbsolutePath().getParent()));
+    }
+
+    /// Unmounts a file system, and waits ten seconds for one that is busy. A process that is exiting still holds its
+    /// files, and so does any new child of this JVM until it has started.
+    public static void unmount(Path point) throws IOException {
+        Uninterruptible.cleanUp(() -> {
+            long begun = System.nanoTime();
+            var polling = new Polling(Duration.ofMillis(20), Duration.ofSeconds(1));
+            while (true) {
+                try {
+                    Tool.run(List.of("umount", point.toString()));
+                    return;
+                } catch (IOException e) {
+                    if (!String.valueOf(e.getMessage()).contains("is busy")
+                            || System.nanoTime() - begun > BUSY_TIMEOUT.toNanos()) {
+                        throw e;
+                    }
+                }
+                pause(polling.interval(), point);
+            }
+        });
+    }
+
+    private static void pause(Duration interval, Path point) throws IOException {
+        try {
+            Thread.sleep(interval);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while %s was busy".formatted(point), e);
+        }
     }
 
     private static Object device(Path folder) throws IOException {

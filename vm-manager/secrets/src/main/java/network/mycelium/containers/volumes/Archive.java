@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import network.mycelium.containers.secrets.Tool;
 
 /// Packs and unpacks a directory with the host's `tar`, including owners, permissions, links and extended attributes.
 public final class Archive {
@@ -58,7 +60,7 @@ public final class Archive {
 
             @Override
             public void close() throws IOException {
-                process.destroyForcibly();
+                kill(process);
                 super.close();
             }
         };
@@ -75,8 +77,16 @@ public final class Archive {
             }
             check(process, folder);
         } finally {
-            process.destroyForcibly();
+            kill(process);
         }
+    }
+
+    /// Waits for the exit, because the caller may unmount or delete the directory next.
+    private static void kill(Process process) {
+        process.destroyForcibly()
+                .onExit()
+                .completeOnTimeout(process, Tool.TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .join();
     }
 
     private static void check(Process process, Path folder) throws IOException {

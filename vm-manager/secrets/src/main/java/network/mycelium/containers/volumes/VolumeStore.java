@@ -114,7 +114,7 @@ public final class VolumeStore {
                 done = true;
             } finally {
                 if (!done) {
-                    Tool.run(List.of("umount", mounted.toString()));
+                    Mounts.unmount(mounted);
                 }
             }
         } else if (!used.containsKey(name)) {
@@ -213,7 +213,7 @@ public final class VolumeStore {
             if (Files.exists(volume.resolve(KEY))) {
                 Encryption.lock(mounted, volume.resolve(KEY));
             }
-            Tool.run(List.of("umount", mounted.toString()));
+            Mounts.unmount(mounted);
         }
     }
 

@@ -86,6 +86,22 @@ class ArchiveTest {
     }
 
     @Test
+    void no_process_uses_the_directory_after_an_unread_archive_is_closed() throws IOException {
+        for (Optional<byte[]> key : List.of(KEY, Optional.<byte[]>empty())) {
+            ProcessHandle tar;
+            try (InputStream in = Archive.of(from, key)) {
+                assertThat(in.readNBytes(100)).hasSize(100);
+                tar = ProcessHandle.current()
+                        .children()
+                        .filter(child -> child.info().commandLine().orElse("").contains(from.toString()))
+                        .findAny()
+                        .orElseThrow();
+            }
+            assertThat(tar.isAlive()).isFalse();
+        }
+    }
+
+    @Test
     void an_encrypted_stream_of_the_first_release_is_decrypted() throws IOException {
         byte[] stored = Base64.getDecoder()
                 .decode("j0ufCTXn2wTpb7KR20Wz+t2QJdFWnN/YOp5oeDaB/S+AncRDTr7tBAI7ma5MDv5ct3S2e/NiDw==");

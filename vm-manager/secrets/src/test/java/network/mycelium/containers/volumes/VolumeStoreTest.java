@@ -2,6 +2,7 @@ package network.mycelium.containers.volumes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import network.mycelium.containers.secrets.Mounts;
@@ -78,6 +80,23 @@ class VolumeStoreTest {
         assertThat(next.names()).containsExactly("db");
         next.remove("db");
         assertThat(next.names()).isEmpty();
+    }
+
+    @Test
+    void a_volume_is_unmounted_once_the_last_process_has_left_it() throws Exception {
+        Path data = store.open("db", PLAIN);
+        Process user = new ProcessBuilder("cat").directory(data.toFile()).start();
+        var closing = new FutureTask<>(() -> {
+            // The component that closes it may be stopping.
+            Thread.currentThread().interrupt();
+            store.close("db");
+            return Thread.interrupted();
+        });
+        Thread thread = Thread.ofPlatform().start(closing);
+        await().until(() -> closing.isDone() || thread.getState() == Thread.State.TIMED_WAITING);
+        user.getOutputStream().close();
+        assertThat(closing.get()).as("the interrupt status").isTrue();
+        assertThat(data).doesNotExist();
     }
 
     /// A program writes each number to one file after the other: at no moment they are further apart than one.

@@ -164,7 +164,7 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
         }
         for (Path volume : Folders.within(directory.resolve("volumes"))) {
             if (Mounts.isPoint(volume)) {
-                Tool.run(List.of("umount", volume.toString()));
+                Mounts.unmount(volume);
             }
         }
         Folders.remove(directory);

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import network.mycelium.containers.machines.disk.DiskServer;
+import network.mycelium.containers.secrets.Mounts;
 import network.mycelium.containers.secrets.Tool;
 import network.mycelium.containers.volumes.VolumeImage;
 import network.mycelium.support.deadline.Polling;
@@ -174,7 +175,7 @@ final class DeviceMount implements AutoCloseable {
             LOG.log(Level.DEBUG, "Resizing {0} offline: {1}", mounted, e.getMessage());
             // Unlike unmounting, this also stops writes through the copies of the mount in other namespaces.
             write("mount", "-o", "remount,ro", mounted.toString());
-            Tool.run(List.of("umount", mounted.toString()));
+            Mounts.unmount(mounted);
             Tool.run(List.of("sh", "-c", RESIZE_OFFLINE, "sh", run.resolve(FILE).toString()), new byte[0], RESIZE);
             mount();
         }

@@ -53,7 +53,7 @@ final class NewVolumes {
         }
         Path root = scratch.resolve("root");
         if (Mounts.isPoint(root)) {
-            Tool.run(List.of("umount", root.toString()));
+            Mounts.unmount(root);
         }
         stack(layers, scratch, root);
         try {
@@ -68,7 +68,7 @@ final class NewVolumes {
                 Tool.run(List.of("sync", "-f", mount.source().toString()));
             }
         } finally {
-            Tool.run(List.of("umount", root.toString()));
+            Mounts.unmount(root);
         }
         try (Stream<Path> entries = Files.list(scratch)) {
             for (Path entry : entries.toList()) {
