@@ -139,7 +139,12 @@ class RollingUpgradeIT {
         // An old node and a new one in turn.
         NodeProcess operator = nodes.get(round % nodes.size());
         network.publish(operator, TestNetwork.weather(version));
-        direct(operator, "weather@" + version);
+        if (round == 2) {
+            // The first upgraded node signs fields that the other two do not know.
+            direct(operator, "weather@" + version, "--order", "stop-first", "--check", "command:component list");
+        } else {
+            direct(operator, "weather@" + version);
+        }
         for (NodeProcess node : nodes) {
             write(node, "round%d/%s".formatted(round, node.home.getFileName()));
         }

@@ -24,7 +24,9 @@ import network.mycelium.node.setting.Setting;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleEvent;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.framework.startlevel.FrameworkStartLevel;
 import org.osgi.service.cm.Configuration;
@@ -52,6 +54,7 @@ public final class Settings {
     private final DeployWatch deploy;
     private final SynchronousBundleListener bundles = this::changed;
     private final DirectoryWatch watch;
+    private final ServiceRegistration<Runnable> reader;
     private final ReentrantLock lock = new ReentrantLock();
 
     // All guarded by the lock.
@@ -82,11 +85,15 @@ public final class Settings {
         this.watch = new DirectoryWatch("settings", directory, Duration.ofSeconds(15), this::poll);
         apply();
         context.addBundleListener(bundles);
+        // For a feature that has written a file, and starts its bundles next.
+        reader = context.registerService(
+                Runnable.class, this::apply, FrameworkUtil.asDictionary(Map.of("mycelium.directory", "config")));
         watch.start();
     }
 
     @Deactivate
     void deactivate() {
+        reader.unregister();
         watch.close();
         deploy.close();
         context.removeBundleListener(bundles);

@@ -94,6 +94,13 @@ class KarafFilesTest {
     }
 
     @Test
+    void the_file_of_a_feature_is_applied_without_a_poll() throws IOException {
+        node.write("mailer.cfg", "host = smtp.example.org\n");
+        node.reader.run();
+        assertThat(node.kept.get("mailer").get("host")).isEqualTo("smtp.example.org");
+    }
+
+    @Test
     void typed_values_keep_their_type_and_are_delivered_once() throws IOException {
         node.write("pool.cfg", "size = I\"8\"\nhosts = [\"a\", \"b\"]\nports = i[\"1\"]\n");
         node.look();

@@ -55,6 +55,8 @@ public final class SettingsFixture implements AutoCloseable {
     private final ExecutorService events =
             Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
     int updates;
+    /// The service by which a feature has its file applied.
+    Runnable reader;
 
     public SettingsFixture(Path home) throws IOException {
         config = Files.createDirectories(home.resolve("config"));
@@ -70,7 +72,7 @@ public final class SettingsFixture implements AutoCloseable {
                         "getProperty", a -> a.getFirst().equals("mycelium.home") ? home.toString() : null,
                         "addBundleListener", Fakes.doing(a -> listeners.add((SynchronousBundleListener) a.getFirst())),
                         "removeBundleListener", Fakes.doing(a -> listeners.remove(a.getFirst())),
-                        "registerService", a -> listen((ConfigurationListener) a.get(1))));
+                        "registerService", a -> register(a.get(1))));
         settings = new Settings(
                 context,
                 Fakes.of(
@@ -86,6 +88,14 @@ public final class SettingsFixture implements AutoCloseable {
                                         .map(this::configuration)
                                         .toArray(Configuration[]::new))),
                 new ConfigurationStore(home.resolve("state/configurations")));
+    }
+
+    private ServiceRegistration<?> register(Object service) {
+        if (service instanceof Runnable one) {
+            reader = one;
+            return Fakes.of(ServiceRegistration.class, Map.of("unregister", Fakes.doing(a -> reader = null)));
+        }
+        return listen((ConfigurationListener) service);
     }
 
     ServiceRegistration<?> listen(ConfigurationListener component) {

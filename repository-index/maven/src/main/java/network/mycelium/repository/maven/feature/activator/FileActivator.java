@@ -13,15 +13,13 @@ import java.util.Hashtable;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
-import org.osgi.service.cm.ConfigurationListener;
 
 /// Supplies one `<configfile>` of a feature. It keeps a copy of what it wrote, and replaces or removes the file only
 /// while that is unchanged, so the operator's edits survive. See [ConfigActivator] for the rules of this package.
@@ -32,7 +30,8 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
 
     private static final Logger LOG = System.getLogger(FileActivator.class.getName());
     private static final String PATH = "karaf.config.file";
-    private static final int DELIVERY_SECONDS = 15;
+    /// Selects the service that applies the files of `config/` at once.
+    private static final String CONFIG_READER = "(mycelium.directory=config)";
 
     private String name;
     private Path file;
@@ -42,7 +41,7 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
     private ServiceRegistration<?> supplier;
 
     @Override
-    public void start(BundleContext context) throws IOException, InterruptedException {
+    public void start(BundleContext context) throws IOException, InvalidSyntaxException {
         var headers = context.getBundle().getHeaders("");
         name = headers.get(NAME_HEADER);
         String[] parts = name.split("/", 2);
@@ -52,28 +51,14 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
         original = Path.of(context.getProperty("mycelium.home"), "data", "configfiles", id);
         content = KarafHome.entry(context, FILE);
         override = "override".equals(headers.get(ConfigActivator.MODE_HEADER));
-        String pid = parts[1].replaceFirst("\\.cfg$", "").replace('-', '~');
-        var delivered = new CountDownLatch(1);
-        ServiceRegistration<?> listener = context.registerService(
-                ConfigurationListener.class,
-                event -> {
-                    if (pid.equals(event.getPid().replace('-', '~'))) {
-                        delivered.countDown();
-                    }
-                },
-                null);
-        boolean isWritten;
         synchronized (lock()) {
-            isWritten = call();
+            call();
             supplier = context.registerService(Callable.class, this, new Hashtable<>(Map.of(PATH, name)));
         }
         // The feature's bundles start next, and some read their configuration only once.
-        if (isWritten
-                && name.matches("karaf\\.etc/[^/]+\\.cfg")
-                && !delivered.await(DELIVERY_SECONDS, TimeUnit.SECONDS)) {
-            LOG.log(Level.WARNING, "{0} has not become a configuration; `node health` shows why", file);
+        for (ServiceReference<Runnable> reader : context.getServiceReferences(Runnable.class, CONFIG_READER)) {
+            context.getService(reader).run();
         }
-        listener.unregister();
     }
 
     /// Writes the file, unless it is the operator's.
