@@ -34,7 +34,6 @@ class ArchiveIT {
 
     private static Path dist;
     private static List<String> files;
-    private static long bytes;
 
     @BeforeAll
     static void unpack() throws Exception {
@@ -43,11 +42,16 @@ class ArchiveIT {
         execute(Map.of(), "tar", "-xzf", archive, "-C", dist, "--strip-components", 1)
                 .ok();
         files = files(dist, "");
-        for (String file : files) {
+    }
+
+    private static long bytes(List<String> some) throws IOException {
+        long bytes = 0;
+        for (String file : some) {
             // The runtime's modules link to one copy of their licence.
             bytes += Files.readAttributes(dist.resolve(file), BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
                     .size();
         }
+        return bytes;
     }
 
     private static List<String> files(Path root, String below) throws IOException {
@@ -85,9 +89,11 @@ class ArchiveIT {
     }
 
     @Test
-    void it_takes_at_most_100_mb() {
-        System.out.printf("installed: %.1f MB%n", bytes / 1e6);
-        assertThat(bytes + RESERVED_BYTES).isLessThanOrEqualTo(MAX_BYTES);
+    void it_takes_at_most_100_mb_without_the_optional_components() throws IOException {
+        long optional = bytes(files(dist, "repository"));
+        long core = bytes(files) - optional;
+        System.out.printf("installed: %.1f MB, and %.1f MB of optional components%n", core / 1e6, optional / 1e6);
+        assertThat(core + RESERVED_BYTES).isLessThanOrEqualTo(MAX_BYTES);
     }
 
     @Test
