@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,11 +82,17 @@ class DistributionUpdateIT {
     }
 
     /// Kills the process that was started. If that is the supervising script, Java ends with it.
-    private static void cutPower(NodeProcess node) throws InterruptedException {
+    private static void cutPower(NodeProcess node) throws IOException, InterruptedException {
+        // Otherwise the script could start a child that is not in the list.
+        node.freeze();
         List<ProcessHandle> children = node.processes();
         node.kill();
         await().until(() ->
                 children.stream().allMatch(child -> child.info().command().isEmpty()));
+        // A process loses its command before its last thread has closed its files.
+        try (var lock = FileChannel.open(node.home.resolve("run/lock"), StandardOpenOption.WRITE)) {
+            await().pollInSameThread().until(() -> lock.tryLock() != null);
+        }
     }
 
     private static void awaitFile(NodeProcess node, String name) {
