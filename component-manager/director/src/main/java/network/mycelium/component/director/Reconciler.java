@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -222,12 +223,16 @@ final class Reconciler {
         if (!same || loaded.isEmpty() || loaded.stream().anyMatch(c -> isAllowed(wanted, c))) {
             return false;
         }
-        String problem =
-                "it was rolled back to %s here; `component history %s` shows why. It is not retried until the directive changes"
-                        .formatted(loaded.getFirst().version(), wanted.component());
+        String why = loaded.getFirst().rejected().stream()
+                .filter(one -> Versions.parse(wanted.versions()).includes(one.version()))
+                .max(Comparator.comparingLong(ComponentStatus.Rejected::since))
+                .map(one -> ": " + one.problem().replaceFirst("\\.$", ""))
+                .orElse("; `component history %s` shows why".formatted(wanted.component()));
+        String problem = "it was rolled back to %s here%s. It is not retried until the directive changes"
+                .formatted(loaded.getFirst().version(), why);
         failures.put(wanted.component(), new Failure(wanted, problem, 0, BACKOFF.max(), indexes.get(), true));
         LOG.log(Level.WARNING, "{0}: {1}", wanted.spec(), problem);
-        listener.failed(wanted, problem);
+        listener.failed(wanted, shortened(problem));
         return true;
     }
 

@@ -21,6 +21,8 @@ import org.osgi.framework.Version;
 /// A component manager without bundles: it knows which versions there are, which do not start, and who holds
 /// what. A test may look while the director goes on.
 final class FakeManager implements ComponentManager {
+    final List<ComponentStatus.Rejected> rejected = new ArrayList<>();
+
     /// Versions that can be had, by component.
     final Map<String, ConcurrentSkipListSet<Version>> offered = new ConcurrentSkipListMap<>();
     /// `NAME VERSION` of those that do not start.
@@ -172,7 +174,7 @@ final class FakeManager implements ComponentManager {
                             false,
                             0,
                             0,
-                            List.of());
+                            List.copyOf(rejected));
                 })
                 .toList();
     }

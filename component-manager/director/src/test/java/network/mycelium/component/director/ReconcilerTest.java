@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.Directive;
 import network.mycelium.component.director.Assignment.Mode;
 import network.mycelium.component.director.member.Members;
@@ -116,6 +117,18 @@ class ReconcilerTest {
                         r -> r.state().equals(NodeState.MISSING) && r.problem().contains("rolled back"));
         reconcile(wanted("weather", "2.0.0", Mode.RUN, 3));
         assertThat(loaded()).containsExactly("weather 2.0.0");
+    }
+
+    @Test
+    void the_reason_for_a_local_rollback_is_reported() throws Exception {
+        manager.offer("weather", "1.0.0", "2.0.0");
+        reconcile(run("weather", "2.0.0"));
+        manager.replace("weather", new Version("1.0.0"));
+        manager.rejected.add(new ComponentStatus.Rejected("2.0.0", "a", "it has no schema.", 1));
+        manager.rejected.add(new ComponentStatus.Rejected("3.0.0", "b", "it has no port", 2));
+        reconcile(run("weather", "2.0.0"));
+        assertThat(reconciler.running())
+                .anyMatch(r -> r.problem().startsWith("it was rolled back to 1.0.0 here: it has no schema. It is"));
     }
 
     @Test
