@@ -134,6 +134,24 @@ class FeaturesIT {
     }
 
     @Test
+    void an_imported_feature_runs_again_after_a_restore_of_the_only_node() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            importLights(node, "1");
+            TestNetwork.direct(node, "lights");
+            awaitLamp(node, "true red 40 silk");
+            String backup = temp.resolve("backup").toString();
+            node.run("node", "backup", backup, "--plain").ok();
+            node.terminate();
+            Files.move(node.home, temp.resolve("lost"));
+
+            node.run("restore", backup).ok();
+
+            awaitLamp(network.node(node.home.getFileName().toString()), "true red 40 silk");
+        }
+    }
+
+    @Test
     void the_configurations_of_features_are_layered_and_leave_nothing_behind() throws Exception {
         try (var network = new TestNetwork(temp)) {
             NodeProcess node = network.founder();
@@ -142,6 +160,15 @@ class FeaturesIT {
             awaitLamp(node, "true red 40 silk");
             node.send("network", "direct", "lamp", "--set", "test.lamp/colour=blue")
                     .ok();
+            awaitLamp(node, "true blue 40 silk");
+            // Bundles that read Karaf's file get the same values, and the file overrides nothing until it is edited.
+            Path copy = node.home.resolve("etc/test.lamp.cfg");
+            node.await("the copy")
+                    .untilAsserted(
+                            () -> assertThat(copy).content().contains("\ncolour = blue\nshade = silk\nwatts = 40\n"));
+            Files.writeString(copy, "shade = paper\n");
+            awaitLamp(node, "true blue 40 paper");
+            Files.delete(copy);
             awaitLamp(node, "true blue 40 silk");
             node.send("node", "config", "test.lamp", "watts=60").ok();
             awaitLamp(node, "true blue 60 silk");

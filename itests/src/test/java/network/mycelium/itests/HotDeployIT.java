@@ -121,6 +121,22 @@ class HotDeployIT {
     }
 
     @Test
+    void a_file_that_needs_one_that_sorts_after_it_is_loaded_after_that() throws Exception {
+        Path first = TestBundle.named("test.user", "1.0.0")
+                .activator(
+                        "java.nio.file.Files.readString(java.nio.file.Path.of(\"%s\"));"
+                                .formatted(temp.resolve("running")),
+                        "")
+                .write(temp.resolve("user"));
+        Path both = Files.createDirectory(temp.resolve("both"));
+        Files.copy(first, both.resolve("a.jar"));
+        Files.copy(shop("1.0.0", "provider"), both.resolve("z.jar"));
+        Files.move(both, deploy);
+        awaitSettled(2);
+        assertThat(TestNetwork.rows(node, "component", "list")).hasSize(2);
+    }
+
+    @Test
     void a_directory_that_others_can_write_is_refused() throws Exception {
         Path shared = Files.createDirectory(temp.resolve("shared"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxrwxrwx"));

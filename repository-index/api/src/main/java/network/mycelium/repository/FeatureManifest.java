@@ -38,6 +38,10 @@ public final class FeatureManifest {
     /// The directive of a requirement on a feature whose bundles start before all others.
     public static final String PREREQUISITE = "prerequisite";
 
+    /// The directive of a requirement that names no version in its features file. Its range starts at the version that
+    /// was imported with it, which it gets unless other features run a higher one.
+    public static final String LOWEST = "lowest";
+
     /// A bundle that a feature lists.
     ///
     /// @param id as [BundleRef#id]

@@ -79,6 +79,14 @@ public interface RepositoryIndex {
         default boolean isReplaceable(Resource present) {
             return false;
         }
+
+        /// Whether a present resource exports the interface of a running service. The new bundles of a feature then
+        /// use it even if the feature lists a newer version, because they would not see the service otherwise.
+        ///
+        /// @since 1.7
+        default boolean hasServiceInterface(Resource present) {
+            return false;
+        }
     }
 
     /// A solution.

@@ -3,99 +3,13 @@ package network.mycelium.component.provider;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import network.mycelium.component.Change.Kind;
-import network.mycelium.component.provider.plan.Planner;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.wiring.BundleWiring;
 
 /// The bundles and wires that Karaf gives a set of features.
-class FeaturePlanTest {
-    private static final String REQUIRE = "Require-Capability";
-    private static final String PROVIDE = "Provide-Capability";
-
-    private Workbench bench;
-
-    @BeforeEach
-    void start(@TempDir Path home) throws Exception {
-        bench = new Workbench(home);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        bench.close();
-    }
-
-    /// @param bundles each `NAME VERSION`, with attributes after a semicolon
-    private static TestBundle feature(String name, String version, String... bundles) {
-        return listing(TestBundle.named("karaf.feature." + name, version), bundles)
-                .add(PROVIDE, "karaf.feature;karaf.feature=%s;version:Version=%s".formatted(name, version))
-                .add(PROVIDE, "mycelium.component;mycelium.component=%s;version:Version=%s".formatted(name, version))
-                .add(
-                        REQUIRE,
-                        "mycelium.karaf.feature;filter:=\"(mycelium.karaf.feature=framework)\";effective:=active");
-    }
-
-    private static TestBundle conditional(String owner, String condition, String... bundles) {
-        return listing(TestBundle.named("karaf.conditional." + owner + ".1", "1.0.0"), bundles)
-                .add(PROVIDE, "karaf.feature.conditional;karaf.feature.conditional=" + owner)
-                .add(REQUIRE, nested(owner) + ";resolution:=optional;effective:=karaf.condition")
-                .add(REQUIRE, condition + ";resolution:=optional;effective:=karaf.condition");
-    }
-
-    private static TestBundle listing(TestBundle feature, String... bundles) {
-        for (String bundle : bundles) {
-            String[] id = bundle.split(" ", 2);
-            feature.add(
-                    PROVIDE, "karaf.feature.bundle;karaf.feature.bundle=%s;version:Version=%s".formatted(id[0], id[1]));
-            if (!bundle.contains("dependency=true")) {
-                feature.add(
-                        REQUIRE,
-                        "osgi.identity;filter:=\"(&(osgi.identity=%s)(version=%s))\""
-                                .formatted(id[0], id[1].split(";", 2)[0]));
-            }
-        }
-        return feature;
-    }
-
-    private static String nested(String name) {
-        return "karaf.feature;filter:=\"(karaf.feature=%s)\"".formatted(name);
-    }
-
-    private static TestBundle plain(String name) {
-        return TestBundle.named(name, "1.0.0");
-    }
-
-    private static TestBundle exporter(String name, String version, String exported) {
-        return TestBundle.named(name, version).header("Export-Package", exported + ";version=" + version);
-    }
-
-    /// The active bundles, without those that stand for features.
-    private List<String> running() {
-        return bench.active().stream().filter(id -> !id.startsWith("karaf.")).toList();
-    }
-
-    private Bundle bundle(String name) {
-        return bench.installed.all().values().stream()
-                .filter(bundle -> bundle.getSymbolicName().equals(name))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private Optional<String> source(String bundle, String imported) {
-        return bundle(bundle).adapt(BundleWiring.class).getRequiredWires("osgi.wiring.package").stream()
-                .filter(wire ->
-                        imported.equals(wire.getCapability().getAttributes().get("osgi.wiring.package")))
-                .map(wire -> Planner.id(wire.getProvider().getBundle()))
-                .findFirst();
-    }
-
+class FeaturePlanTest extends FeatureWorkbench {
     @Test
     void a_dependency_is_installed_if_any_import_can_use_it_and_nothing_else_of_the_index_is() throws Exception {
         bench.publish(
@@ -325,6 +239,13 @@ class FeaturePlanTest {
         bench.publish(feature("f", "1.1.0", "lib 1.1.0"), exporter("lib", "1.1.0", "lib"));
         bench.change(Kind.UPDATE, "f");
         assertThat(running()).containsExactly("lib 1.1.0", "user 1.0.0");
+    }
+
+    @Test
+    void a_feature_is_also_known_by_its_symbolic_name() throws Exception {
+        bench.publish(feature("f", "1.0.0", "app 1.0.0"), plain("app")).load("karaf.feature.f");
+        assertThat(running()).containsExactly("app 1.0.0");
+        assertThat(bench.change(Kind.UNLOAD, "karaf.feature.f").active()).isEmpty();
     }
 
     @Test

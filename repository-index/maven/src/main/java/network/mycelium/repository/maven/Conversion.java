@@ -190,7 +190,10 @@ final class Conversion {
     private void addFile(String source, SourceJar jar, List<SourceJar> otherJars)
             throws IOException, RepositoryException {
         Map<String, String> headers = Jars.headers(jar.file());
-        if (!Jars.isBundle(headers)) {
+        if (!Jars.isBundle(headers) && fileName(source).matches("(?i).+\\.war")) {
+            headers = WebBundleUrl.ofFile(fileName(source))
+                    .headers(jar, problem -> warnings.accept(source + ": " + problem));
+        } else if (!Jars.isBundle(headers)) {
             List<SourceJar> dependencies = new ArrayList<>(otherJars);
             for (Path bundle : Stream.concat(
                             request.bundles().stream(),

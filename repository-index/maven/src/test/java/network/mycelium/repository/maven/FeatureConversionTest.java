@@ -152,7 +152,8 @@ class FeatureConversionTest {
                 Set.of(),
                 Set.of("b"),
                 List.of(),
-                List.of("mvn:org.example/standard/1/xml/features"));
+                List.of("mvn:org.example/standard/1/xml/features"),
+                _ -> false);
         Result result = maven.convert(Set.of("f"), file("""
                 <feature name="log" version="7"/>
                 <feature name="f" version="1">
@@ -266,6 +267,33 @@ class FeatureConversionTest {
                 .doesNotContainKey("Export-Package");
         assertThat(site.get("Import-Package")).contains("shop;resolution:=optional", "javax.servlet.http");
         assertThat(result.warnings()).isEmpty();
+
+        Result alone = maven.convert(maven.directory.resolve("site-3.war").toString());
+        assertThat(headers(alone, "site 3.0.0"))
+                .containsEntry("Web-ContextPath", "/site")
+                .containsEntry("Bundle-ClassPath", site.get("Bundle-ClassPath"));
+    }
+
+    @Test
+    void other_sources_do_not_change_the_lowest_version_of_a_nested_feature() throws Exception {
+        maven.put("inner/1/inner-1-features.xml", xml("<feature name=\"g\" version=\"1.5\"/>"));
+        String other = Files.writeString(
+                        maven.directory.resolve("other.xml"),
+                        xml("<feature name=\"g\" version=\"2\"/><feature name=\"h\" version=\"2\"/>"))
+                .toString();
+        String source = file("""
+                <repository>mvn:org.example/inner/1/xml/features</repository>
+                <feature name="f" version="1"><feature>g</feature><feature>h</feature></feature>""");
+        assertThat(headers(maven.convert(Set.of("f"), other, source), F).get("Require-Capability"))
+                .contains("(karaf.feature=g)(version>=1.5.0))\";lowest:=true", "(&(karaf.feature=h))");
+    }
+
+    @Test
+    void a_feature_does_not_take_the_name_of_another_component() throws Exception {
+        Result result = maven.convert(Set.of("ssh"), file("<feature name=\"ssh\" version=\"4\"/>"));
+        assertThat(headers(result, "karaf.feature.ssh 4.0.0").get("Provide-Capability"))
+                .contains("karaf.feature=\"ssh\"", "mycelium.component=\"karaf-ssh\"");
+        assertThat(result.warnings()).containsExactly("The feature ssh is the component karaf-ssh.");
     }
 
     @Test

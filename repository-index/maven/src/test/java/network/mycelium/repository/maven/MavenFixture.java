@@ -32,7 +32,7 @@ final class MavenFixture {
     final Path local;
     final MavenConverter converter;
     final List<String> progress = new CopyOnWriteArrayList<>();
-    Platform platform = new Platform(Set.of(), Set.of(), Set.of(), List.of(), List.of());
+    Platform platform = new Platform(Set.of(), Set.of(), Set.of(), List.of(), List.of(), "ssh"::equals);
 
     MavenFixture(Path directory) throws IOException {
         this.directory = directory;

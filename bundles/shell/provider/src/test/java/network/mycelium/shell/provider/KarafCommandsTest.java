@@ -60,7 +60,7 @@ class KarafCommandsTest {
             bundle:diag 12; component diag [12]
             feature:list; repo search [feature.]
             feature:list -i; component list []
-            feature:install shop/1.0.0; component load [shop@1.0.0]
+            feature:install shop/1.0.0; component load [karaf.feature.shop@1.0.0]
             log:tail; node log follow
             log:display; node log []
             config:list; node config []
@@ -76,8 +76,8 @@ class KarafCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            feature:install a b; `component load NAME`
-            feature:install -v; `component load NAME`
+            feature:install a b; `component load karaf.feature.NAME`
+            feature:install -v; `component load karaf.feature.NAME`
             feature repo-add mvn:a/b/1; `network import SOURCE --feature NAME`
             system:shutdown; `node stop`
             """)

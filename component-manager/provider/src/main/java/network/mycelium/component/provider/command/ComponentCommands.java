@@ -191,6 +191,9 @@ public final class ComponentCommands implements CommandGroup {
         List<ComponentStatus> found = loaded(name);
         if (found.isEmpty()) {
             Plan plan = manager.plan(new Change(Change.Kind.LOAD, name, OPERATOR, false));
+            if (!loaded(plan.component()).isEmpty()) {
+                return info(plan.component());
+            }
             Map<String, Object> values = new LinkedHashMap<>();
             values.put("name", plan.component());
             values.put("version", plan.version());

@@ -72,17 +72,33 @@ final class Deployer {
                 fail(name, e);
             }
         }
-        for (Deployment next : staged) {
+        // A file may need a service of one that sorts after it.
+        while (deployAll(staged, files)) {
+            for (Deployment again : staged) {
+                problems.remove(again.file());
+                store.offer(again);
+            }
+        }
+        unloadRemoved(files);
+        store.sweep();
+    }
+
+    /// @param staged loses those that are loaded
+    /// @return whether one was loaded after another had failed
+    private boolean deployAll(List<Deployment> staged, Set<String> files) throws RepositoryException {
+        boolean hasChanged = false;
+        for (Deployment next : List.copyOf(staged)) {
             try {
                 deploy(next, files);
                 LOG.log(Level.INFO, "deploy/{0} is loaded", next.file());
+                hasChanged |= staged.indexOf(next) > 0;
+                staged.remove(next);
             } catch (IOException | RepositoryException | ComponentException e) {
                 store.withdraw(next);
                 fail(next.file(), e);
             }
         }
-        unloadRemoved(files);
-        store.sweep();
+        return hasChanged;
     }
 
     private Optional<Deployment> stageIfChanged(String name, List<Deployment> before)

@@ -88,10 +88,8 @@ final class DeploymentStore {
         String id = publisher.generateKey(key);
         List<Root> roots = new ArrayList<>();
         for (BundleRef ref : publisher.publish(repository, key, bundles, Instant.MAX)) {
-            Root root = root(repository, ref);
-            if (dropped.loads(root.name())
-                    && (dropped.features().isEmpty() || !root.name().equals(ref.symbolicName()))) {
-                roots.add(root);
+            if (dropped.loads(ref.symbolicName())) {
+                roots.add(root(repository, ref));
             }
         }
         var deployment = new Deployment(repository, file.getFileName().toString(), Sha256.of(copy), List.copyOf(roots));

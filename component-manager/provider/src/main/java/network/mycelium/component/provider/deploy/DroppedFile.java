@@ -14,6 +14,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import network.mycelium.repository.FeatureManifest;
 import org.osgi.framework.Constants;
 
 /// What a file in `deploy/` is.
@@ -25,7 +26,7 @@ record DroppedFile(boolean isBundle, Set<String> features) {
         String name = file.getFileName().toString().toLowerCase(Locale.ROOT);
         if (Files.isRegularFile(file) && name.chars().noneMatch(Character::isISOControl)) {
             if (name.endsWith(".jar") || name.endsWith(".war")) {
-                return jar(file, name.endsWith(".war"));
+                return jar(file);
             }
             if (name.endsWith(".xml")) {
                 return new DroppedFile(false, features(file));
@@ -37,24 +38,23 @@ record DroppedFile(boolean isBundle, Set<String> features) {
                         : "it is not a jar or a Karaf features file");
     }
 
-    /// Whether a component of its bundles is to be loaded. An import replaces characters in a feature's name.
-    boolean loads(String component) {
+    /// Whether one of its bundles is to be loaded. An import replaces characters in a feature's name.
+    boolean loads(String symbolicName) {
         return features.isEmpty()
-                || features.stream().anyMatch(feature -> plain(feature).equals(plain(component)));
+                || features.stream()
+                        .anyMatch(feature ->
+                                plain(FeatureManifest.FEATURE + feature).equals(plain(symbolicName)));
     }
 
     private static String plain(String name) {
         return name.replaceAll("[^A-Za-z0-9]", "");
     }
 
-    private static DroppedFile jar(Path file, boolean isWar) throws IOException {
+    private static DroppedFile jar(Path file) throws IOException {
         try (var jar = new JarFile(file.toFile(), false)) {
             Manifest manifest = jar.getManifest();
             boolean isBundle =
                     manifest != null && manifest.getMainAttributes().getValue(Constants.BUNDLE_SYMBOLICNAME) != null;
-            if (isWar && !isBundle) {
-                throw new IOException("a WAR requires the headers Bundle-SymbolicName and Web-ContextPath");
-            }
             return new DroppedFile(isBundle, Set.of());
         } catch (ZipException e) {
             throw new IOException("it is incomplete or not a jar (" + e.getMessage() + ")", e);

@@ -1,6 +1,7 @@
 package network.mycelium.component.provider.plan;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -77,6 +78,11 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
                 || refresh.displaced().contains(present);
     }
 
+    @Override
+    public boolean hasServiceInterface(Resource present) {
+        return !Collections.disjoint(Resources.exports(present), now.servicePackages());
+    }
+
     private List<Capability> ranked(Requirement requirement, List<Capability> candidates) {
         Resource requirer = requirement.getResource();
         List<Capability> all = new ArrayList<>(candidates);
@@ -148,10 +154,24 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
                 // A published library is preferred to its copy in Karaf's base.
                 .thenComparing(first(c -> !FeatureManifest.isBase(c.getResource())))
                 .thenComparing(first(c -> renewal.roots().contains(c.getResource())))
+                .thenComparing(wantsLowest(requirement) ? sharedOrLowest() : (_, _) -> 0)
                 .thenComparing(first(c -> isInstalled(c) || isRenewal(requirement, c.getResource())))
                 .thenComparing(first(c -> c.getResource() == requirer))
                 .thenComparing(first(c -> isChosen(c.getResource())))
                 .thenComparing(newest());
+    }
+
+    private static boolean wantsLowest(Requirement requirement) {
+        return requirement.getDirectives().containsKey(FeatureManifest.LOWEST);
+    }
+
+    private Comparator<Capability> sharedOrLowest() {
+        return first(c -> isInstalled(c) && !renewal.own().contains(c.getResource()))
+                .thenComparing(CandidateRanking::version);
+    }
+
+    private static Version version(Capability capability) {
+        return capability.getAttributes().get("version") instanceof Version version ? version : Version.emptyVersion;
     }
 
     /// A fragment is meant for the host that others use, not for a newer one beside it.
@@ -167,8 +187,7 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
 
     /// By the version of the capability; an api that changed without one has a newer bundle version.
     private static Comparator<Capability> newest() {
-        return Comparator.comparing((Capability c) ->
-                        c.getAttributes().get("version") instanceof Version version ? version : Version.emptyVersion)
+        return Comparator.comparing(CandidateRanking::version)
                 .thenComparing(c -> Resources.version(c.getResource()))
                 .reversed();
     }
@@ -220,8 +239,11 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
                 all,
                 c -> moves.isPresent()
                         && providers.stream().anyMatch(from -> moves.get().leads(requirer, from, c.getResource())));
-        List<Capability> renewed =
-                filter(all, c -> providers.stream().anyMatch(from -> renews(requirer, from, c.getResource())));
+        List<Capability> renewed = filter(
+                all,
+                c -> providers.stream()
+                        .anyMatch(from -> renewal.upgrades().leads(from, c.getResource())
+                                || (!wantsLowest(requirement) && renews(requirer, from, c.getResource()))));
         if (strict) {
             return moved.isEmpty() ? concat(renewed, current) : moved;
         }

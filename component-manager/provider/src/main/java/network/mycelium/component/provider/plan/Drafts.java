@@ -41,19 +41,28 @@ record Drafts(Change change, Inventory now, InstalledBundles installed, BundleSt
         return new Draft(plan, subject, Optional.empty(), List.of(), set, next, false);
     }
 
-    Draft unload(ComponentRecord component) {
-        Map<String, ComponentRecord> others = new HashMap<>(now.set().components());
-        others.remove(component.key());
-        NodeSet next = Solution.unchanged(now).set(now.set(), others);
-        List<String> warnings = component.bundles().stream()
+    Draft unload(FeatureRemoval removal, Solution solution) {
+        ComponentRecord component = removal.component();
+        NodeSet next = removal.next(solution);
+        List<String> warnings = new ArrayList<>(removal.warnings(solution));
+        component.bundles().stream()
                 .filter(digest -> !next.running().contains(digest))
                 .flatMap(digest -> now.bundle(digest).stream())
                 .filter(Wires::isExtension)
                 .map(bundle -> Resources.id(bundle) + " extends the framework and stays until the node restarts")
-                .toList();
+                .forEach(warnings::add);
+        List<BundleRef> install =
+                added(solution, next).stream().map(solution.offered()::get).toList();
         var difference = Difference.between(installed, now.set(), next);
-        Plan plan = plan(component.name(), "", List.of(), difference, List.of(), warnings);
-        return new Draft(plan, Optional.empty(), Optional.of(component), List.of(), now.set(), next, false);
+        Plan plan = plan(component.name(), "", install, difference, List.of(), warnings);
+        return new Draft(plan, Optional.empty(), Optional.of(component), install, now.set(), next, !install.isEmpty());
+    }
+
+    private static List<Resource> added(Solution solution, NodeSet next) {
+        Set<String> running = next.running();
+        return solution.graph().inStartOrder(solution.offered().keySet()).stream()
+                .filter(bundle -> running.contains(solution.digest(bundle).orElseThrow()))
+                .toList();
     }
 
     Draft install(Goal goal, Solver.Result result) throws ComponentException {
@@ -66,10 +75,7 @@ record Drafts(Change change, Inventory now, InstalledBundles installed, BundleSt
         ComponentRecord record = record(solution, root, goal.replaced());
         Optional<ComponentRecord> subject = Optional.of(record).filter(r -> !goal.isLibrary());
         NodeSet next = next(goal, result, subject);
-        Set<String> running = next.running();
-        List<Resource> added = solution.graph().inStartOrder(solution.offered().keySet()).stream()
-                .filter(bundle -> running.contains(solution.digest(bundle).orElseThrow()))
-                .toList();
+        List<Resource> added = added(solution, next);
         refuseSecondExtension(added);
         List<BundleRef> install = added.stream().map(solution.offered()::get).toList();
         var difference = Difference.between(installed, now.set(), next);

@@ -45,7 +45,12 @@ final class Moves {
         services.addAll(provided);
         Set<String> dropped = renewal.replacesFeature() ? dropped() : Set.of();
         for (BundleRevision old : now.bundles()) {
-            Optional<Resource> next = goal.supersedes(root, old) ? Optional.of(root) : successor(old, dropped);
+            Optional<Resource> next = goal.supersedes(root, old)
+                    ? Optional.of(root)
+                    : chosen.stream()
+                            .filter(newer -> renewal.upgrades().leads(old, newer))
+                            .findFirst()
+                            .or(() -> successor(old, dropped));
             if (next.isPresent()) {
                 leaving.add(old);
                 move(old, next.get(), now.users(old));

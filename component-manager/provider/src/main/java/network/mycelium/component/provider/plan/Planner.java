@@ -25,6 +25,7 @@ import network.mycelium.component.provider.state.NodeSet.Earlier;
 import network.mycelium.component.provider.state.NodeSet.Rejected;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleStore;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.repository.RepositoryIndex.Unresolvable;
@@ -56,7 +57,8 @@ public final class Planner {
     /// @param progress told every few seconds how far a long search is
     public Draft draft(Change change, NodeSet set, Map<String, List<String>> held, Consumer<String> progress)
             throws ComponentException {
-        var planning = new Planning(change, spec(change), new Inventory(installed, withLeftovers(set)), progress);
+        var planning =
+                new Planning(change, unaliased(spec(change)), new Inventory(installed, withLeftovers(set)), progress);
         return switch (change.kind()) {
             case LOAD -> planning.load();
             case UNLOAD -> planning.unload(held);
@@ -89,6 +91,19 @@ public final class Planner {
                             .formatted(change.spec(), e.getMessage()),
                     e);
         }
+    }
+
+    /// A feature is also known by its symbolic name, which no other component can take.
+    private ComponentSpec unaliased(ComponentSpec spec) {
+        if (!spec.name().startsWith(FeatureManifest.FEATURE + ".")) {
+            return spec;
+        }
+        return index.search(spec.name()).stream()
+                .filter(ref -> ref.symbolicName().equals(spec.name()))
+                .flatMap(ref -> index.componentOf(ref).stream())
+                .map(name -> new ComponentSpec(name, spec.range()))
+                .findFirst()
+                .orElse(spec);
     }
 
     /// What an update or a rollback starts from: a loaded component, or a library that components depend on.
@@ -140,7 +155,9 @@ public final class Planner {
                         "%s stays: it is held by %s. `component why %s` shows details; `component unload --force` unloads it anyway."
                                 .formatted(component.key(), String.join(", ", holders), component.name()));
             }
-            return drafts.unload(component);
+            // A forced unload must not depend on a download.
+            var removal = new FeatureRemoval(now, component);
+            return drafts.unload(removal, change.force() ? Solution.unchanged(now) : removal.solve(index));
         }
 
         Draft update() throws ComponentException {

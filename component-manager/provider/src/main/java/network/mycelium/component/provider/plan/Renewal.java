@@ -26,8 +26,10 @@ final class Renewal {
     private final Set<Resource> apis = new HashSet<>();
     private final Set<Resource> outdated = new HashSet<>();
     private final boolean replacesFeature;
+    private final FeatureUpgrades upgrades;
 
-    Renewal(Inventory now, Goal goal) {
+    Renewal(Inventory now, Goal goal, FeatureUpgrades upgrades) {
+        this.upgrades = upgrades;
         Map<String, ComponentRecord> others = new HashMap<>(now.set().components());
         goal.replaced().ifPresent(old -> others.remove(old.key()));
         this.roots = now.roots(others.values());
@@ -36,15 +38,20 @@ final class Renewal {
                 : now.roots(goal.replaced().stream().toList());
         Set<Resource> closure = now.graph().closure(old, resource -> !Resources.isCore(resource));
         Set<Resource> kept = now.graph().closure(roots, resource -> !old.contains(resource));
-        this.replacesFeature = !goal.isLibrary() && old.stream().anyMatch(FeatureManifest::isFeature);
+        this.replacesFeature = !upgrades.replaced().isEmpty()
+                || (!goal.isLibrary() && old.stream().anyMatch(FeatureManifest::isFeature));
         if (replacesFeature) {
             List<Resource> before = new ArrayList<>(roots);
-            before.addAll(old);
+            List<Resource> going = new ArrayList<>(old);
+            going.addAll(upgrades.replaced());
+            before.addAll(going);
             var closures = new FeatureClosures(now.graph(), before);
-            old.forEach(root -> closure.addAll(closures.of(root)));
+            going.forEach(root -> closure.addAll(closures.of(root)));
             closure.removeIf(Resources::isCore);
+            DependencyGraph rest =
+                    now.graph().without(wire -> upgrades.replaced().contains(DependencyGraph.provider(wire)));
             // An optional import of another feature does not keep a bundle at its version.
-            kept = new FeatureClosures(new FeatureClosures(now.graph(), roots).withoutLeftovers(), roots).all();
+            kept = new FeatureClosures(new FeatureClosures(rest, roots).withoutLeftovers(), roots).all();
         }
         own.addAll(closure);
         own.removeAll(kept);
@@ -81,7 +88,11 @@ final class Renewal {
         return own;
     }
 
-    /// Whether the updated component is a Karaf feature. Its new version lists its bundles, whatever ran before.
+    FeatureUpgrades upgrades() {
+        return upgrades;
+    }
+
+    /// Whether the change replaces a Karaf feature. Its new version lists its bundles, whatever ran before.
     boolean replacesFeature() {
         return replacesFeature;
     }

@@ -51,14 +51,59 @@ final class Solver {
     private int abandonments;
 
     Solver(RepositoryIndex index, Inventory now, Goal goal, Consumer<String> progress) {
+        this(index, now, goal, progress, FeatureUpgrades.NONE);
+    }
+
+    private Solver(
+            RepositoryIndex index, Inventory now, Goal goal, Consumer<String> progress, FeatureUpgrades upgrades) {
         this.progress = progress;
         this.index = index;
         this.now = now;
         this.goal = goal;
-        this.renewal = new Renewal(now, goal);
+        this.renewal = new Renewal(now, goal, upgrades);
     }
 
     Result solve() throws Unresolvable {
+        Result result = refreshed();
+        FeatureUpgrades upgrades = goal.earlier().isEmpty() && !goal.isLibrary()
+                ? FeatureUpgrades.of(result.solution(), renewal)
+                : FeatureUpgrades.NONE;
+        if (upgrades.replaced().isEmpty()) {
+            return result;
+        }
+        try {
+            Result upgraded = new Solver(index, now, goal, progress, upgrades).refreshed();
+            Solution solution = upgraded.solution();
+            return upgrades.isComplete(solution, running(solution, upgraded.root())) ? upgraded : result;
+        } catch (Unresolvable e) {
+            LOG.log(Level.DEBUG, "the installed features stay beside their newer versions: {0}", e.getMessage());
+            return result;
+        }
+    }
+
+    /// The wiring of the remaining components, if the users of some bundles take other providers where they can.
+    Optional<Solution> rewire(FeatureRefresh away) {
+        refresh = away;
+        renewal.hold(Set.copyOf(renewal.apis()));
+        renewal.holdSharedLibraries();
+        open(renewal.own());
+        open(away.displaced());
+        List<String> requirements = renewal.roots().stream()
+                .filter(root -> open.contains(root) && Resources.isResolved(root))
+                .map(Solver::exactly)
+                .toList();
+        try {
+            var ranking = new CandidateRanking(now, goal, renewal, Set.of(), refresh, Optional.empty());
+            return requirements.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(solution(resolve(requirements, ranking), away.displaced()));
+        } catch (Unresolvable e) {
+            LOG.log(Level.DEBUG, "the bundles keep their providers: {0}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private Result refreshed() throws Unresolvable {
         Result result = search();
         if (FeatureManifest.isFeature(result.root()) && goal.earlier().isEmpty()) {
             refresh = FeatureRefresh.of(result.solution());
@@ -151,13 +196,7 @@ final class Solver {
             Resolution resolution = resolve(requirements, ranking);
             Resource chosen = resolution.roots().getFirst();
             Solution solution = solution(resolution, moves.leaving());
-            Set<Resource> roots = new LinkedHashSet<>(renewal.roots());
-            if (!goal.isLibrary()) {
-                roots.add(chosen);
-            }
-            Set<Resource> running =
-                    new FeatureClosures(new FeatureClosures(solution.graph(), roots).withoutLeftovers(), roots).all();
-            running.removeIf(Resources::isCore);
+            Set<Resource> running = running(solution, chosen);
             // Bundles that stay for a consumer which the resolver did not see.
             List<Resource> overlooked = running.stream()
                     .filter(bundle -> open.contains(bundle) && Resources.isResolved(bundle))
@@ -168,6 +207,18 @@ final class Solver {
                 return new Result(chosen, solution, moves.leaving(), moving(moves), resolution.warnings());
             }
         }
+    }
+
+    /// The bundles of all components after the change.
+    private Set<Resource> running(Solution solution, Resource root) {
+        Set<Resource> roots = new LinkedHashSet<>(renewal.roots());
+        if (!goal.isLibrary()) {
+            roots.add(root);
+        }
+        Set<Resource> running =
+                new FeatureClosures(new FeatureClosures(solution.graph(), roots).withoutLeftovers(), roots).all();
+        running.removeIf(Resources::isCore);
+        return running;
     }
 
     private Set<Resource> moving(Moves moves) {
@@ -265,6 +316,11 @@ final class Solver {
         @Override
         public boolean isReplaceable(Resource present) {
             return ranking.isReplaceable(present);
+        }
+
+        @Override
+        public boolean hasServiceInterface(Resource present) {
+            return ranking.hasServiceInterface(present);
         }
     }
 

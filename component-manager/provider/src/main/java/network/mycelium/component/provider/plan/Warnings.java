@@ -10,6 +10,7 @@ import network.mycelium.component.provider.state.Link;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.repository.BundleRef;
+import network.mycelium.repository.FeatureManifest;
 import network.mycelium.repository.RepositoryIndex;
 import org.osgi.framework.Version;
 import org.osgi.framework.wiring.BundleRevision;
@@ -34,10 +35,21 @@ final class Warnings {
             if (result.leaving().contains(old)) {
                 warnings.add("%s is still used by %s, which cannot move to %s"
                         .formatted(Resources.id(old), users, successor(old, chosen, result.root())));
+            } else if (FeatureManifest.isFeature(old)) {
+                chosen.stream()
+                        .filter(other -> Resources.haveOneName(other, old)
+                                && solution.offered().containsKey(other))
+                        .forEach(other -> warnings.add("%s runs beside version %s, which is still used by %s"
+                                .formatted(Resources.id(other), Resources.version(old), users)));
             } else if (!listed.contains(Resources.id(old))
                     && chosen.stream().anyMatch(bundle -> Resources.isNewer(bundle, old))) {
                 warnings.add("%s is still used by %s; `component update %s` moves its users to the newer version"
                         .formatted(Resources.id(old), users, Resources.name(old)));
+            } else {
+                passedOver(solution, chosen, old)
+                        .ifPresent(newer -> warnings.add(
+                                "%s is listed, but new bundles use %s, which they share with the running ones"
+                                        .formatted(Resources.id(newer), Resources.id(old))));
             }
         }
         goal.earlierLinks().forEach((digest, links) -> {
@@ -50,6 +62,19 @@ final class Warnings {
             }
         });
         return warnings;
+    }
+
+    /// The newer version of an installed bundle that a feature brings, if a new bundle could use that and does not.
+    private static Optional<Resource> passedOver(Solution solution, Set<Resource> chosen, Resource old) {
+        return chosen.stream()
+                .filter(newer ->
+                        Resources.isNewer(newer, old) && solution.offered().containsKey(newer))
+                .filter(newer -> solution.offered().keySet().stream()
+                        .flatMap(added -> solution.graph().wires(added).stream())
+                        .filter(wire -> DependencyGraph.provider(wire) == old)
+                        .anyMatch(wire -> !Resources.matching(wire.getRequirement(), newer)
+                                .isEmpty()))
+                .findFirst();
     }
 
     private static Version successor(Resource old, Set<Resource> chosen, Resource root) {

@@ -14,8 +14,7 @@ import java.util.zip.ZipFile;
 import org.osgi.framework.Constants;
 
 /// `webbundle:URL?Header=value&Header=value` (OSGi Compendium 128.4), and Pax URL's `war:`, which makes a web
-/// application
-/// bundle of a WAR.
+/// application bundle of a WAR.
 ///
 /// @param instructions manifest headers
 public record WebBundleUrl(String location, Map<String, String> instructions) {
@@ -41,6 +40,12 @@ public record WebBundleUrl(String location, Map<String, String> instructions) {
 
     public static boolean isOne(String source) {
         return source.matches("(war|webbundle):.*");
+    }
+
+    /// As Karaf deploys a plain WAR: `shop-1.2.war` is served under `/shop`.
+    public static WebBundleUrl ofFile(String fileName) {
+        String name = fileName.replaceFirst("(?i)(-\\d.*)?\\.war$", "");
+        return new WebBundleUrl(fileName, Map.of(CONTEXT_PATH, "/" + SourceJar.symbolicName(name)));
     }
 
     /// @throws IllegalArgumentException if it is malformed

@@ -10,6 +10,7 @@ import org.apache.felix.utils.resource.RequirementImpl;
 import org.apache.felix.utils.resource.ResourceBuilder;
 import org.apache.felix.utils.resource.ResourceImpl;
 import org.osgi.framework.BundleException;
+import org.osgi.framework.Version;
 import org.osgi.framework.VersionRange;
 import org.osgi.resource.Requirement;
 
@@ -84,6 +85,10 @@ final class Clauses {
                 ? exactly(versions.getLeft().toString())
                 : versions.equals(FeaturesFile.ANY) ? "" : versions.toFilterString("version");
         return filtered(FeatureManifest.FEATURE, "(&(%s=%s)%s)".formatted(FeatureManifest.FEATURE, name, range));
+    }
+
+    static String featureFrom(String name, Version lowest) {
+        return "%s;%s:=true".formatted(feature(name, new VersionRange(lowest.toString())), FeatureManifest.LOWEST);
     }
 
     static String bundle(String name, String version) {

@@ -12,6 +12,7 @@ import network.mycelium.files.Sha256;
 import network.mycelium.repository.maven.bundle.Jars;
 import network.mycelium.repository.maven.bundle.SourceJar;
 import network.mycelium.repository.maven.feature.activator.ConfigActivator;
+import network.mycelium.repository.maven.feature.activator.ConfigCopy;
 import network.mycelium.repository.maven.feature.activator.ConfigValues;
 import network.mycelium.repository.maven.feature.activator.FileActivator;
 import network.mycelium.repository.maven.feature.activator.KarafHome;
@@ -30,6 +31,7 @@ record ConfigBundle(String name, Map<String, String> headers, Map<String, byte[]
                 ConfigValues.write(values),
                 List.of(
                         ConfigActivator.class,
+                        ConfigCopy.class,
                         ConfigValues.class,
                         KarafHome.class,
                         InterpolationHelper.class,
@@ -47,7 +49,7 @@ record ConfigBundle(String name, Map<String, String> headers, Map<String, byte[]
                         file.override() ? "override" : ""),
                 FileActivator.FILE,
                 content,
-                List.of(FileActivator.class, KarafHome.class));
+                List.of(FileActivator.class, ConfigCopy.class, KarafHome.class));
     }
 
     /// @param classes the activator first

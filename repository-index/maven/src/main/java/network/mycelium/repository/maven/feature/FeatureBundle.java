@@ -16,31 +16,33 @@ import network.mycelium.repository.maven.bundle.SourceJar;
 import org.osgi.framework.Constants;
 
 /// Builds the bundle that stands for a feature or for one of its conditionals, so that nodes need no features file and
-/// no
-/// Maven. See [FeatureManifest].
+/// no Maven. See [FeatureManifest].
 final class FeatureBundle {
-    /// Earlier releases wrote other content under the prefix `feature.`, and a published version never changes.
     static final String PREFIX = "karaf.feature.";
+    /// Earlier releases wrote other content under this prefix, and a published version never changes.
+    static final String EARLIER_PREFIX = "feature.";
 
     private final Feature feature;
     private final String name;
-    private final boolean isComponent;
+    /// Empty for a conditional.
+    private final String component;
+
     private final Set<String> capabilities = new LinkedHashSet<>();
     private final Set<String> requirements = new LinkedHashSet<>();
     private final List<String> parts = new ArrayList<>();
     private final List<String> builds = new ArrayList<>();
 
-    private FeatureBundle(Feature feature, String name, String namespace) {
+    private FeatureBundle(Feature feature, String name, String namespace, String component) {
         this.feature = feature;
         this.name = name;
-        this.isComponent = namespace.equals(FeatureManifest.FEATURE);
+        this.component = component;
         capabilities.add(
                 "%s;%1$s=\"%s\";version:Version=\"%s\"".formatted(namespace, feature.name(), feature.version()));
     }
 
-    static FeatureBundle of(Feature feature) {
-        var bundle =
-                new FeatureBundle(feature, PREFIX + SourceJar.symbolicName(feature.name()), FeatureManifest.FEATURE);
+    static FeatureBundle of(Feature feature, String component) {
+        String name = PREFIX + SourceJar.symbolicName(feature.name());
+        var bundle = new FeatureBundle(feature, name, FeatureManifest.FEATURE, component);
         bundle.require(Clauses.base(FeatureManifest.BOOT_FEATURE, "framework"));
         return bundle;
     }
@@ -48,7 +50,7 @@ final class FeatureBundle {
     /// @param number its position among the feature's conditionals, from 1
     static FeatureBundle ofConditional(Feature feature, int number) {
         String name = "karaf.conditional.%s.%d".formatted(SourceJar.symbolicName(feature.name()), number);
-        return new FeatureBundle(feature, name, FeatureManifest.CONDITIONAL);
+        return new FeatureBundle(feature, name, FeatureManifest.CONDITIONAL, "");
     }
 
     void provide(String clause) {
@@ -106,9 +108,9 @@ final class FeatureBundle {
         }
         List<String> provided = new ArrayList<>(capabilities);
         Map<String, byte[]> files = new HashMap<>();
-        if (isComponent) {
+        if (!component.isEmpty()) {
             provided.add("mycelium.component;mycelium.component=\"%s\";version:Version=\"%s\""
-                    .formatted(name.substring(PREFIX.length()), version));
+                    .formatted(component, version));
             var page = new StringBuilder(
                     "# %s\n\n%s\n\nA Karaf feature with:\n\n".formatted(feature.name(), feature.description()));
             parts.stream()

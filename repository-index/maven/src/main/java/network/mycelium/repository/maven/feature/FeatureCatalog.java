@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
@@ -28,6 +29,9 @@ public final class FeatureCatalog {
         Path fetch(String location, String referrer) throws RepositoryException;
     }
 
+    /// A range, or the newest version.
+    private static final Pattern FLOATING = Pattern.compile("/([\\[(]|LATEST/|RELEASE/|/xml)");
+
     private final Fetcher fetcher;
     private final Platform platform;
     private final List<Feature> named = new ArrayList<>();
@@ -35,6 +39,8 @@ public final class FeatureCatalog {
     private final Queue<Link> unread = new ArrayDeque<>();
     private final Queue<Link> defaults = new ArrayDeque<>();
     private final Map<Path, FeaturesFile> read = new HashMap<>();
+    private final Map<String, FeaturesFile> byOrigin = new HashMap<>();
+    private final Map<Link, Optional<FeaturesFile>> followed = new HashMap<>();
     private final Set<String> linked = new HashSet<>();
     /// Why linked files could not be read. That matters only if a feature is missing.
     private final List<String> failures = new ArrayList<>();
@@ -59,6 +65,7 @@ public final class FeatureCatalog {
         if (file == null) {
             file = FeaturesFile.read(path, origin);
             read.put(path.normalize(), file);
+            byOrigin.put(origin, file);
             file.repositories().stream()
                     .filter(link -> linked.add(link.location()))
                     .forEach(unread::add);
@@ -98,10 +105,7 @@ public final class FeatureCatalog {
     /// @param inDefaults whether to search Karaf's own features files too
     Optional<Feature> find(Reference reference, boolean inDefaults) throws RepositoryException {
         while (true) {
-            Optional<Feature> found = known.stream()
-                    .filter(f -> f.name().equals(reference.name())
-                            && reference.versions().includes(f.version()))
-                    .max(Comparator.comparing(Feature::version));
+            Optional<Feature> found = highest(known, reference);
             Link link = found.isPresent() ? null : inDefaults && !defaults.isEmpty() ? defaults.poll() : unread.poll();
             if (link == null) {
                 return found;
@@ -110,16 +114,57 @@ public final class FeatureCatalog {
         }
     }
 
-    private void follow(Link link) throws RepositoryException {
+    /// The highest version in the file that has the reference, or else in the nearest file that it links by a fixed
+    /// version. No other source changes the result, so a feature is the same in each import.
+    Optional<Feature> findLinked(Reference reference) throws RepositoryException {
+        Queue<FeaturesFile> files = new ArrayDeque<>();
+        Optional.ofNullable(byOrigin.get(reference.position().origin())).ifPresent(files::add);
+        Queue<Link> links = new ArrayDeque<>();
+        Set<String> seen = new HashSet<>();
+        while (!files.isEmpty() || !links.isEmpty()) {
+            FeaturesFile file = files.poll();
+            if (file == null) {
+                follow(links.remove()).ifPresent(files::add);
+                continue;
+            }
+            Optional<Feature> found = highest(file.features(), reference);
+            if (found.isPresent()) {
+                return found;
+            }
+            file.repositories().stream()
+                    .filter(link -> !FLOATING.matcher(link.location()).find() && seen.add(link.location()))
+                    .forEach(links::add);
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<Feature> highest(List<Feature> features, Reference reference) {
+        return features.stream()
+                .filter(f -> f.name().equals(reference.name())
+                        && reference.versions().includes(f.version()))
+                .max(Comparator.comparing(Feature::version));
+    }
+
+    /// @return empty if the file cannot be read
+    private Optional<FeaturesFile> follow(Link link) throws RepositoryException {
+        if (!followed.containsKey(link)) {
+            followed.put(link, fetch(link));
+        }
+        return followed.get(link);
+    }
+
+    private Optional<FeaturesFile> fetch(Link link) throws RepositoryException {
         try {
             Path file = fetcher.fetch(link.location(), link.position().origin());
-            read(file, link.location().matches("(mvn|https?):.*") ? link.location() : file.toString());
+            return Optional.of(
+                    read(file, link.location().matches("(mvn|https?):.*") ? link.location() : file.toString()));
         } catch (RepositoryException e) {
             if (Thread.currentThread().isInterrupted()) {
                 throw e;
             }
             String where = link.position().origin().isEmpty() ? "" : link.position() + ": ";
             failures.add(where + e.getMessage().replaceFirst("\\.$", ""));
+            return Optional.empty();
         }
     }
 

@@ -68,6 +68,10 @@ public final class FeatureConversion {
         List<BundleFile> roots = new ArrayList<>();
         for (Feature feature : features) {
             roots.add(convert(feature, false).orElseThrow().file());
+            String component = platform.componentName(feature);
+            if (!component.equals(feature.name())) {
+                warnings.accept("The feature %s is the component %s.".formatted(feature.name(), component));
+            }
         }
         List<LeftOut> failed = new ArrayList<>();
         Set<String> unmet = new TreeSet<>();
@@ -134,7 +138,7 @@ public final class FeatureConversion {
     }
 
     private FeatureBundle describe(Feature feature) throws RepositoryException {
-        var bundle = FeatureBundle.of(feature);
+        var bundle = FeatureBundle.of(feature, platform.componentName(feature));
         if (feature.isKarafs() && (Platform.BUILT_IN.contains(feature.name()) || catalog.isBoot(feature.name()))) {
             warnings.accept("The feature %s has no bundles here: the node stands in for it.".formatted(feature.name()));
             return bundle;
@@ -251,7 +255,9 @@ public final class FeatureConversion {
     }
 
     private void addNested(Feature feature, Reference reference, FeatureBundle bundle) throws RepositoryException {
-        Optional<Feature> found = catalog.find(reference, false);
+        Optional<Feature> linked =
+                reference.versions().equals(FeaturesFile.ANY) ? catalog.findLinked(reference) : Optional.empty();
+        Optional<Feature> found = linked.isPresent() ? linked : catalog.find(reference, false);
         boolean isPublished = found.isEmpty() && platform.isPublished(reference);
         if (found.isEmpty() && !isPublished) {
             found = catalog.find(reference, true);
@@ -267,17 +273,12 @@ public final class FeatureConversion {
                                     reference.versions().equals(FeaturesFile.ANY) ? "" : " " + reference.versions(),
                                     catalog.remarks(reference)));
         }
-        VersionRange versions = reference.versions();
         if (found.isPresent()) {
             convert(found.get(), reference.prerequisite()).ifPresent(inner -> bundle.include(inner.build()));
-            // Features that are released together run together, also once the next release is published.
-            if (versions.equals(FeaturesFile.ANY)
-                    && found.get().version().equals(feature.version())
-                    && found.get().position().origin().equals(feature.position().origin())) {
-                versions = exactly(feature);
-            }
         }
-        String clause = Clauses.feature(reference.name(), versions);
+        // An index has all releases that were ever imported, so its highest need not be the one that was meant.
+        String clause = linked.map(lowest -> Clauses.featureFrom(reference.name(), lowest.version()))
+                .orElseGet(() -> Clauses.feature(reference.name(), reference.versions()));
         if (reference.dependency() && !reference.prerequisite()) {
             bundle.require(
                     Clauses.note(clause, FeatureManifest.DEPENDENCY),

@@ -1,7 +1,9 @@
 package network.mycelium.repository.maven.feature;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.FeatureManifest;
@@ -17,15 +19,20 @@ import org.osgi.framework.Version;
 /// @param bootBundles the symbolic names of the bundles that the base stands in for
 /// @param published the bundles of features in the node's indexes
 /// @param repositories the features files that are searched last
+/// @param isTaken whether a component that is no feature has a name
 public record Platform(
         Set<String> bootFeatures,
         Set<String> conditions,
         Set<String> bootBundles,
         List<BundleRef> published,
-        List<String> repositories) {
+        List<String> repositories,
+        Predicate<String> isTaken) {
 
     /// Karaf features whose work the node's core does, or this component.
     static final Set<String> BUILT_IN = Set.of("scr", "wrap", "pax-url-wrap");
+
+    /// Components of the node that are in no index until someone publishes an update.
+    private static final Set<String> RESERVED = Set.of("core", "distribution");
 
     public static Platform of(RepositoryIndex index, List<String> repositories) {
         List<Provided> features = index.provided(FeatureManifest.BOOT_FEATURE, "");
@@ -38,7 +45,25 @@ public record Platform(
                         FeatureManifest.BOOT_FEATURE),
                 names(index.provided(FeatureManifest.BOOT_BUNDLE, ""), FeatureManifest.BOOT_BUNDLE),
                 index.search(FeatureBundle.PREFIX),
-                repositories);
+                repositories,
+                name -> isTaken(index, name));
+    }
+
+    /// A feature that is published under its own name keeps it.
+    private static boolean isTaken(RepositoryIndex index, String name) {
+        List<String> roots = index.search(name).stream()
+                .filter(bundle -> index.componentOf(bundle).equals(Optional.of(name)))
+                .map(BundleRef::symbolicName)
+                .toList();
+        return RESERVED.contains(name)
+                || (!roots.contains(FeatureBundle.PREFIX + name)
+                        && roots.stream().anyMatch(root -> !root.equals(FeatureBundle.EARLIER_PREFIX + name)));
+    }
+
+    /// The name under which a feature is loaded. Karaf's `http` and `ssh` must not replace the node's.
+    String componentName(Feature feature) {
+        String name = SourceJar.symbolicName(feature.name());
+        return isTaken.test(name) ? "karaf-" + name : name;
     }
 
     private static Set<String> names(List<Provided> capabilities, String namespace) {

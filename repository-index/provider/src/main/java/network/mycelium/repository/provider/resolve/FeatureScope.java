@@ -230,10 +230,13 @@ final class FeatureScope {
     List<Capability> narrow(Requirement requirement, List<Capability> ranked, boolean borrowing) {
         List<Capability> candidates = new ArrayList<>(ranked);
         Comparator<Capability> order = Comparator.comparing(c -> standing(c.getResource()));
-        // An installed bundle prefers the providers that it has, which the ranking puts first.
-        if (!offers.isPresent(requirement.getResource())
-                && requirement.getNamespace().equals(PackageNamespace.PACKAGE_NAMESPACE)) {
-            order = order.thenComparing(c -> !offers.isPresent(c.getResource()))
+        boolean isPackage = requirement.getNamespace().equals(PackageNamespace.PACKAGE_NAMESPACE);
+        if (isPackage && offers.isPresent(requirement.getResource())) {
+            // An installed bundle prefers the providers that it has, which the ranking puts first, while they are
+            // listed.
+            order = order.thenComparing(c -> !contains(c.getResource()) && isOutdated(c.getResource(), ranked));
+        } else if (isPackage) {
+            order = order.thenComparing(c -> !offers.isPresent(c.getResource()) || isOutdated(c.getResource(), ranked))
                     .thenComparing(Offers::version, Comparator.reverseOrder())
                     .thenComparing(c -> bundleVersion(c.getResource()), Comparator.reverseOrder())
                     .thenComparing(c -> symbolicName(c.getResource()));
@@ -249,6 +252,15 @@ final class FeatureScope {
                     && (isMetInside || (!borrowing && featureOf(c.getResource()).isPresent())));
         }
         return candidates;
+    }
+
+    /// Whether the features are about to install a newer version of a present library.
+    private boolean isOutdated(Resource present, List<Capability> candidates) {
+        return candidates.stream()
+                        .map(Capability::getResource)
+                        .filter(other -> !offers.isPresent(other) && required.contains(id(other)))
+                        .anyMatch(other -> isNewer(other, present))
+                && !(contains(present) && ranking.hasServiceInterface(present));
     }
 
     /// The name of a feature that has a bundle, if any has it.
@@ -270,6 +282,33 @@ final class FeatureScope {
     /// The features and conditionals that will be installed.
     Collection<Resource> features() {
         return features.values();
+    }
+
+    /// The nested features whose users all accept a higher version that is in this scope too.
+    List<String> redundant(Collection<Resource> roots) {
+        List<Resource> all = features.values().stream()
+                .filter(feature -> !FeatureManifest.isConditional(feature))
+                .toList();
+        return all.stream()
+                .filter(lower -> !isStaying(lower) && !roots.contains(lower))
+                .filter(lower -> all.stream().anyMatch(higher -> isNewer(higher, lower) && canReplace(higher, lower)))
+                .map(FeatureScope::id)
+                .toList();
+    }
+
+    private boolean canReplace(Resource higher, Resource lower) {
+        return features.values().stream()
+                .flatMap(user -> user.getRequirements(FeatureManifest.FEATURE).stream())
+                .filter(requirement -> !Requirements.isOptional(requirement))
+                .map(requirement -> offers.matching(requirement).stream()
+                        .map(candidate -> id(candidate.getResource()))
+                        .toList())
+                .allMatch(accepted -> !accepted.contains(id(lower)) || accepted.contains(id(higher)));
+    }
+
+    private static boolean isNewer(Resource one, Resource other) {
+        return symbolicName(one).equals(symbolicName(other))
+                && bundleVersion(one).compareTo(bundleVersion(other)) > 0;
     }
 
     /// The features outside this scope that a resolution takes, or whose bundles it takes.

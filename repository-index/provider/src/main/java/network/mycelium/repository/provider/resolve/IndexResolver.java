@@ -103,7 +103,8 @@ public final class IndexResolver {
         private FeatureScope scope() {
             List<Resource> roots = new ArrayList<>(asked);
             roots.addAll(pulledIn);
-            return new FeatureScope(offers, roots, used, excluded);
+            var scope = new FeatureScope(offers, roots, used, excluded);
+            return excluded.addAll(scope.redundant(roots)) ? scope() : scope;
         }
 
         /// As on Karaf, a conditional that does not resolve is left out.

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.zip.CRC32;
 import network.mycelium.node.setting.Metatype;
 import network.mycelium.node.text.TextFile;
 import org.apache.felix.utils.properties.InterpolationHelper;
@@ -25,6 +26,15 @@ final class KarafFile {
     static String pid(String fileName) {
         String name = fileName.substring(0, fileName.length() - SUFFIX.length());
         return name.contains("~") ? name : name.replaceFirst("(?<=.)-", "~");
+    }
+
+    /// Whether it is the unedited copy that a feature keeps of its configuration. See docs/formats.md.
+    static boolean isCopy(byte[] content) {
+        String text = new String(content, StandardCharsets.ISO_8859_1);
+        int start = text.indexOf('\n') + 1;
+        var checksum = new CRC32();
+        checksum.update(content, start, content.length - start);
+        return text.substring(0, start).endsWith(" CRC-32 %08x\n".formatted(checksum.getValue()));
     }
 
     /// @param properties returns a framework or system property, or null

@@ -2,6 +2,8 @@ package network.mycelium.node.provider.settings;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import network.mycelium.node.text.TextFile;
 ///
 /// @param properties returns a framework or system property, or null
 record KarafFolder(Path folder, UnaryOperator<String> properties) {
+    private static final Logger LOG = System.getLogger(KarafFolder.class.getName());
     /// Components read these themselves.
     private static final Set<String> OF_COMPONENTS = Set.of("authorized_keys", "container-logins", "container-paths");
     /// Meant as settings: in another case, with the suffix that an editor adds, or in Karaf's JSON format.
@@ -39,18 +42,22 @@ record KarafFolder(Path folder, UnaryOperator<String> properties) {
                 continue;
             }
             String pid = KarafFile.pid(name);
-            String first = files.putIfAbsent(pid, name);
             try {
+                byte[] content = TextFile.bytes(folder.resolve(name), SettingsFolder.MAX_FILE_BYTES);
+                if (KarafFile.isCopy(content)) {
+                    continue;
+                }
+                String first = files.putIfAbsent(pid, name);
                 if (first != null) {
                     problems.add(problem(name, name, "it is ignored, because config/" + first + " has the same PID"));
                 } else if (files.size() > SettingsFolder.MAX_FILES) {
                     problems.add(
                             problem(pid, name, "it is ignored, as there are more than " + SettingsFolder.MAX_FILES));
                 } else {
-                    all.put(pid, read(pid, folder.resolve(name)));
+                    all.put(pid, read(pid, content));
                 }
             } catch (NoSuchFileException e) {
-                files.remove(pid);
+                LOG.log(Level.DEBUG, "{0} was deleted while the directory was read", name);
             } catch (IOException e) {
                 problems.add(problem(pid, name, e.getMessage()));
             }
@@ -58,14 +65,14 @@ record KarafFolder(Path folder, UnaryOperator<String> properties) {
         return all;
     }
 
-    private Map<String, Object> read(String pid, Path file) throws IOException {
+    private Map<String, Object> read(String pid, byte[] content) throws IOException {
         if (!SettingsFolder.isPid(pid) || pid.endsWith("~")) {
             throw new IOException("it is ignored; name it PID.cfg or FACTORY-NAME.cfg, with letters, digits and dots");
         }
         if (pid.startsWith("network.mycelium.") && !pid.equals(FrameworkSettings.PID)) {
             throw new IOException("it is ignored; the node's own settings are in " + SettingsFolder.name(pid));
         }
-        return KarafFile.read(TextFile.bytes(file, SettingsFolder.MAX_FILE_BYTES), properties);
+        return KarafFile.read(content, properties);
     }
 
     /// The files that are not read as settings, as `config/NAME`.

@@ -44,10 +44,10 @@ final class KarafCommands {
             feature:list = repo search feature.
             feature:list -i = component list
             feature:list --installed = component list
-            feature:info NAME = component info NAME
-            feature:status NAME = component diag NAME
-            feature:install NAME = component load NAME
-            feature:uninstall NAME = component unload NAME
+            feature:info NAME = component info karaf.feature.NAME
+            feature:status NAME = component diag karaf.feature.NAME
+            feature:install NAME = component load karaf.feature.NAME
+            feature:uninstall NAME = component unload karaf.feature.NAME
             feature:repo-list = repo list
             feature:repo-add ~ `network import SOURCE --feature NAME`
             feature:repo-refresh ~ `network import SOURCE --feature NAME`, then `component update NAME`

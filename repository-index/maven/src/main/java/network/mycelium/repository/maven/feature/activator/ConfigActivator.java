@@ -2,7 +2,9 @@ package network.mycelium.repository.maven.feature.activator;
 
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Dictionary;
@@ -14,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
@@ -77,7 +80,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
                     ConfigurationListener.class,
                     this,
                     new Hashtable<>(Map.of(PID, pid, VALUES, values, PRIORITY, priority())));
-            store();
+            update();
         }
     }
 
@@ -178,6 +181,28 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         return AUTOMATIC.containsAll(Collections.list(properties.keys()));
     }
 
+    private void update() throws IOException, InvalidSyntaxException {
+        store();
+        Path file = Path.of(KarafHome.property(context, "karaf.etc"), ConfigCopy.fileName(pid));
+        Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
+        if (!suppliers().isEmpty() && found != null) {
+            Map<String, Object> all = copy(found[0].getProcessedProperties(null));
+            all.keySet().removeIf(key -> key.startsWith(".") || AUTOMATIC.contains(key));
+            Map<String, String> texts = new TreeMap<>();
+            all.forEach((key, value) -> texts.put(key, text(value)));
+            ConfigCopy.write(file, texts);
+        } else if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() != Bundle.STOPPING) {
+            ConfigCopy.delete(file);
+        }
+    }
+
+    /// Several values are separated by commas.
+    private static String text(Object value) {
+        String listed = Arrays.deepToString(new Object[] {value});
+        boolean isSeveral = value.getClass().isArray() || value instanceof Collection;
+        return isSeveral ? listed.substring(2, listed.length() - 2) : value.toString();
+    }
+
     /// Brings the stored defaults in line with the running features.
     private void store() throws IOException, InvalidSyntaxException {
         Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
@@ -228,7 +253,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         synchronized (lock()) {
             try {
                 if (supplier != null) {
-                    store();
+                    update();
                 }
             } catch (IOException | InvalidSyntaxException | IllegalStateException e) {
                 System.getLogger(ConfigActivator.class.getName())
@@ -242,7 +267,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         synchronized (lock()) {
             supplier.unregister();
             supplier = null;
-            store();
+            update();
         }
     }
 

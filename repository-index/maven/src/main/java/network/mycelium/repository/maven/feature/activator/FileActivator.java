@@ -6,8 +6,6 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Hashtable;
 import java.util.Map;
@@ -69,11 +67,11 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
         boolean isNew = !has(original, content);
         if (has(file, content)) {
             if (isNew && Files.exists(original)) {
-                write(original);
+                KarafHome.write(original, content);
             }
             return false;
         }
-        if (Files.exists(file) && !isUnchanged()) {
+        if (Files.exists(file) && !isUnchanged() && !ConfigCopy.isOne(file)) {
             if (!override || !isNew) {
                 LOG.log(Level.INFO, "{0} differs from the file of its feature, and stays", file);
                 return false;
@@ -86,8 +84,8 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
             LOG.log(Level.WARNING, "a feature overrides {0}; the earlier content is in {1}", file, kept);
         }
         // A crash between these two leaves no file, or the feature's earlier one, which then counts as edited.
-        write(original);
-        write(file);
+        KarafHome.write(original, content);
+        KarafHome.write(file, content);
         return true;
     }
 
@@ -99,16 +97,6 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
         return Files.isRegularFile(path)
                 && Files.size(path) == bytes.length
                 && Arrays.equals(Files.readAllBytes(path), bytes);
-    }
-
-    private void write(Path path) throws IOException {
-        Path temporary = Files.createTempFile(Files.createDirectories(path.getParent()), ".", ".tmp");
-        try {
-            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
     }
 
     @Override

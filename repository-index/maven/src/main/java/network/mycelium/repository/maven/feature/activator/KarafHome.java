@@ -2,10 +2,13 @@ package network.mycelium.repository.maven.feature.activator;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import org.osgi.framework.BundleContext;
 
-/// What a generated bundle reads from its node.
+/// The directories and files of a generated bundle.
 public final class KarafHome {
     private KarafHome() {}
 
@@ -25,6 +28,17 @@ public final class KarafHome {
                 : Path.of(context.getProperty("mycelium.home"), directory)
                         .normalize()
                         .toString();
+    }
+
+    /// Replaces a file atomically. Only its owner can read it.
+    static void write(Path file, byte[] content) throws IOException {
+        Path temporary = Files.createTempFile(Files.createDirectories(file.getParent()), ".", ".tmp");
+        try {
+            Files.write(temporary, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary);
+        }
     }
 
     static byte[] entry(BundleContext context, String path) throws IOException {
