@@ -134,6 +134,49 @@ class FeaturesIT {
     }
 
     @Test
+    void a_configuration_is_never_absent_while_its_feature_is_updated_or_restored() throws Exception {
+        Path seen = temp.resolve("seen");
+        Path watcher = TestBundle.named("test.watcher", "1.0.0")
+                .add("Import-Package", "org.osgi.service.cm")
+                .activator("""
+                        context.registerService(org.osgi.service.cm.SynchronousConfigurationListener.class, event -> {
+                            if (event.getType() == event.CM_DELETED) {
+                                new java.io.File("%s").mkdir();
+                            }
+                        }, null);""".formatted(seen), "")
+                .compiledWith(
+                        MavenCentral.fetch(List.of(CM), temp.resolve("api")).get(CM))
+                .write(temp.resolve("watcher"));
+        Path broken = TestBundle.named("test.broken", "1.0.0")
+                .activator("throw new IllegalStateException(\"broken on purpose\");", "")
+                .write(temp.resolve("broken"));
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            for (String version : List.of("1", "2", "3")) {
+                Files.writeString(temp.resolve("door.cfg"), "width = " + version);
+                Path features = Files.writeString(temp.resolve("house.xml"), """
+                        <features><feature name="house" version="%s">
+                          <config name="test.window">width = %1$s</config>
+                          <configfile finalname="etc/test.door.cfg">file:door.cfg</configfile>
+                          <bundle>%s</bundle>%s
+                        </feature></features>""".formatted(
+                                version,
+                                watcher.toUri(),
+                                version.equals("3") ? "<bundle>%s</bundle>".formatted(broken.toUri()) : ""));
+                node.send("network", "import", features.toString(), "--yes").ok();
+            }
+            node.send("component", "load", "house@1.0.0").ok();
+
+            node.send("component", "update", "house@2.0.0").ok();
+            assertThat(node.send("component", "update", "house@3.0.0").err()).contains("broken on purpose");
+
+            assertThat(seen).doesNotExist();
+            assertThat(node.home.resolve("etc/test.door.cfg")).hasContent("width = 2");
+            assertThat(node.home.resolve("etc/test.window.cfg")).content().endsWith("\nwidth = 2\n");
+        }
+    }
+
+    @Test
     void an_imported_feature_runs_again_after_a_restore_of_the_only_node() throws Exception {
         try (var network = new TestNetwork(temp)) {
             NodeProcess node = network.founder();
@@ -166,8 +209,11 @@ class FeaturesIT {
             node.await("the copy")
                     .untilAsserted(
                             () -> assertThat(copy).content().contains("\ncolour = blue\nshade = silk\nwatts = 40\n"));
-            Files.writeString(copy, "shade = paper\n");
+            Files.writeString(copy, Files.readString(copy).replace("silk", "paper"));
             awaitLamp(node, "true blue 40 paper");
+            TestNetwork.direct(node, "lamp", "--set", "test.lamp/colour=green");
+            awaitLamp(node, "true green 40 paper");
+            TestNetwork.direct(node, "lamp", "--set", "test.lamp/colour=blue");
             Files.delete(copy);
             awaitLamp(node, "true blue 40 silk");
             node.send("node", "config", "test.lamp", "watts=60").ok();

@@ -175,7 +175,7 @@ final class ChangeRunner {
             List<Bundle> added = install();
             try {
                 if (!added.isEmpty()) {
-                    start(added, added, added);
+                    start(added, added, added, ConfigHandover.NONE);
                 }
             } catch (ComponentException e) {
                 throw e.kind() == Kind.NOT_READY && !draft.plan().stop().isEmpty() ? besideOld(e) : e;
@@ -237,14 +237,15 @@ final class ChangeRunner {
                     throw notRewired(Planner.id(bundle) + " did not stop in time");
                 }
             }
-            remove(difference.remove());
+            var handover = ConfigHandover.of(difference.remove(), draft.next());
+            remove(handover.first());
             List<Bundle> added = withNewBundles ? install() : List.of();
             String problem = installed.rewire(difference.rewire());
             if (!problem.isEmpty()) {
                 throw notRewired(problem);
             }
             List.of(resolved, started, awaited).forEach(bundles -> bundles.addAll(added));
-            start(resolved, started, awaited);
+            start(resolved, started, awaited, handover);
         }
 
         private ComponentException notRewired(String problem) {
@@ -270,7 +271,7 @@ final class ChangeRunner {
             }
         }
 
-        private void start(List<Bundle> resolved, List<Bundle> started, List<Bundle> awaited)
+        private void start(List<Bundle> resolved, List<Bundle> started, List<Bundle> awaited, ConfigHandover handover)
                 throws ComponentException {
             if (!installed.resolve(resolved, progress::report)) {
                 throw new ComponentException(
@@ -281,14 +282,12 @@ final class ChangeRunner {
             Duration timeout = readyTimeout.get();
             var ready = new WorkDeadline(timeout, progress::report);
             Map<String, Bundle> all = installed.all();
-            for (Bundle bundle : draft.next().running().stream()
+            List<Bundle> ordered = draft.next().running().stream()
                     .map(all::get)
                     .filter(Objects::nonNull)
                     .filter(started::contains)
-                    .toList()) {
-                progress.report("starting " + Planner.id(bundle));
-                startOne(bundle);
-            }
+                    .toList();
+            handover.start(ordered, this::startOne, this::remove);
             try {
                 String problem = readiness.await(awaited, ready);
                 if (!problem.isEmpty()) {
@@ -307,6 +306,7 @@ final class ChangeRunner {
         }
 
         private void startOne(Bundle bundle) throws ComponentException {
+            progress.report("starting " + Planner.id(bundle));
             try {
                 installed.start(bundle, progress::report);
             } catch (BundleException e) {

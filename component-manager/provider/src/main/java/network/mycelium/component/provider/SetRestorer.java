@@ -41,7 +41,8 @@ record SetRestorer(BundleStore store, BundleFetcher fetcher, InstalledBundles in
                 problems.add(installed.stop(bundle));
             }
         }
-        problems.addAll(installed.remove(difference.remove(), Progress.NONE::report));
+        var handover = ConfigHandover.of(difference.remove(), set);
+        problems.addAll(installed.remove(handover.first(), Progress.NONE::report));
         Set<String> there = installed.all().keySet();
         for (String digest : set.running()) {
             try {
@@ -55,18 +56,28 @@ record SetRestorer(BundleStore store, BundleFetcher fetcher, InstalledBundles in
         problems.add(installed.rewire(difference.rewire()));
         resolve(set);
         Map<String, Bundle> all = installed.all();
-        for (String digest : set.running()) {
-            Bundle bundle = all.get(digest);
-            try {
-                if (bundle != null && wanted.contains(digest) && !InstalledBundles.isStarted(bundle)) {
-                    installed.start(bundle);
-                }
-            } catch (BundleException e) {
-                problems.add(Planner.id(bundle) + ": " + InstalledBundles.words(e));
-            }
-        }
+        handover.start(
+                set.running().stream()
+                        .filter(wanted::contains)
+                        .map(all::get)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                bundle -> problems.add(start(bundle)),
+                old -> problems.addAll(installed.remove(old, Progress.NONE::report)));
         problems.removeIf(String::isEmpty);
         return problems;
+    }
+
+    /// @return what went wrong, or empty
+    private String start(Bundle bundle) {
+        try {
+            if (!InstalledBundles.isStarted(bundle)) {
+                installed.start(bundle);
+            }
+            return "";
+        } catch (BundleException e) {
+            return Planner.id(bundle) + ": " + InstalledBundles.words(e);
+        }
     }
 
     private void resolve(NodeSet set) {

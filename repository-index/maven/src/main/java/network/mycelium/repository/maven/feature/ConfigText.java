@@ -42,7 +42,10 @@ final class ConfigText {
         }
         values.forEach((key, value) -> {
             if (value == null || OTHER_PLUGIN.matcher(value.toString()).find()) {
-                throw new IllegalArgumentException("the value of %s is not supported".formatted(key));
+                throw new IllegalArgumentException(
+                        ("the value of %s is not supported: it is null, or has $[secret:...] or a"
+                                        + " placeholder with options. Set it with a directive or a settings file")
+                                .formatted(key));
             }
         });
         return values;

@@ -222,6 +222,11 @@ public final class FeatureConversion {
             }
         }
         for (Feature.Config config : content.configs()) {
+            if (config.pid().equals("org.ops4j.pax.logging")) {
+                warnings.accept(
+                        "%s: the appenders and levels of Pax Logging have no effect. Bundles write to the node's log."
+                                .formatted(config.position()));
+            }
             String requirement = at(feature, config.position(), () -> {
                 String text =
                         config.external() ? TextFile.read(fetch(config.text(), config.position())) : config.text();

@@ -7,8 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import network.mycelium.node.setting.Metatype;
 import network.mycelium.node.text.TextFile;
@@ -19,6 +23,7 @@ import org.apache.felix.utils.properties.TypedProperties;
 final class KarafFile {
     static final String SUFFIX = ".cfg";
     private static final String ENVIRONMENT = "env:";
+    private static final String CHECKSUMS = "# Checksums of the copied lines:";
 
     private KarafFile() {}
 
@@ -28,13 +33,25 @@ final class KarafFile {
         return name.contains("~") ? name : name.replaceFirst("(?<=.)-", "~");
     }
 
-    /// Whether it is the unedited copy that a feature keeps of its configuration. See docs/formats.md.
-    static boolean isCopy(byte[] content) {
-        String text = new String(content, StandardCharsets.ISO_8859_1);
-        int start = text.indexOf('\n') + 1;
-        var checksum = new CRC32();
-        checksum.update(content, start, content.length - start);
-        return text.substring(0, start).endsWith(" CRC-32 %08x\n".formatted(checksum.getValue()));
+    /// Whether it is a feature's copy of its configuration, in which no setting is edited or added.
+    static boolean isCopy(byte[] content) throws IOException {
+        String text = text(content);
+        Predicate<String> isCopied = copiedLines(text);
+        return text.contains(CHECKSUMS)
+                && text.lines().allMatch(line -> line.strip().matches("([#!].*)?") || isCopied.test(line));
+    }
+
+    /// See docs/formats.md.
+    private static Predicate<String> copiedLines(String text) {
+        Set<String> checksums = text.lines()
+                .filter(line -> line.startsWith(CHECKSUMS))
+                .flatMap(line -> Stream.of(line.substring(CHECKSUMS.length()).split(" ")))
+                .collect(Collectors.toSet());
+        return line -> {
+            var checksum = new CRC32();
+            checksum.update(line.strip().getBytes(StandardCharsets.UTF_8));
+            return checksums.contains("%08x".formatted(checksum.getValue()));
+        };
     }
 
     /// @param properties returns a framework or system property, or null
@@ -50,8 +67,14 @@ final class KarafFile {
             if (text.startsWith("<")) {
                 values.putAll(xml(content, variables));
             } else {
-                var file = new TypedProperties((_, _, name) -> variables.apply(name));
-                file.load(new StringReader(text));
+                // An edited line may refer to a copied one.
+                var copied = new Properties();
+                Map<Boolean, String> parts =
+                        text.lines().collect(Collectors.partitioningBy(copiedLines(text), Collectors.joining("\n")));
+                copied.load(new StringReader(parts.get(true)));
+                var file = new TypedProperties(
+                        (_, _, name) -> copied.containsKey(name) ? copied.getProperty(name) : variables.apply(name));
+                file.load(new StringReader(copied.isEmpty() ? text : parts.get(false)));
                 for (String key : file.keySet()) {
                     values.put(key, value(file, key));
                 }

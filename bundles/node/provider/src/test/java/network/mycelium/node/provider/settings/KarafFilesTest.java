@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KarafFilesTest {
     private static final String MAILER = """
@@ -98,6 +99,19 @@ class KarafFilesTest {
         node.write("mailer.cfg", "host = smtp.example.org\n");
         node.reader.run();
         assertThat(node.kept.get("mailer").get("host")).isEqualTo("smtp.example.org");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r\n"})
+    void only_the_edited_lines_of_a_features_copy_are_settings(String end) throws IOException {
+        String copy = "# Checksums of the copied lines: b986cd9a b42b3273\nhost = a\nport = 25\n".replace("\n", end);
+        node.write("mailer.cfg", copy + "# a note");
+        node.look();
+        assertThat(node.kept).isEmpty();
+
+        node.write("mailer.cfg", copy.replace("= 25", "= 26") + "url = smtp://${host}:${port}");
+        node.look();
+        assertThat(node.settings.all()).isEqualTo(Map.of("mailer", Map.of("port", "26", "url", "smtp://a:26")));
     }
 
     @Test

@@ -4,14 +4,17 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.CRC32;
 
-/// The file `PID.cfg` that Karaf writes for a `<config>`, and that some bundles read themselves. Its first line has a
-/// checksum of the rest. While that is right, the node does not read the file as settings. Once it is edited, it is
-/// the operator's.
+/// The file `PID.cfg` that Karaf writes for a `<config>`, and that some bundles read themselves. Its header has a
+/// checksum of each line, by which the node takes only edited and added lines as the operator's settings.
 public final class ConfigCopy {
-    private static final String HEADER = "# A copy of the settings in effect. Edit it to override them. CRC-32 %08x\n";
+    private static final String HEADER = """
+            # A copy of the settings in effect. A line that you edit or add overrides its setting.
+            # Checksums of the copied lines:%s
+            """;
 
     private ConfigCopy() {}
 
@@ -24,17 +27,14 @@ public final class ConfigCopy {
             return false;
         }
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);
-        return text.equals(withHeader(text.substring(text.indexOf('\n') + 1)));
+        return text.equals(withHeader(text.lines().skip(2).toList()));
     }
 
     /// Does nothing if the operator or a `<configfile>` has written the file.
     static void write(Path file, Map<String, String> values) throws IOException {
-        var lines = new StringBuilder();
-        values.forEach((key, value) -> lines.append(escaped(key).replaceAll("[ =:#!]", "\\\\$0"))
-                .append(" = ")
-                .append(escaped(value).replaceFirst("^ ", "\\\\ "))
-                .append('\n'));
-        String text = withHeader(lines.toString());
+        String text = withHeader(values.entrySet().stream()
+                .map(one -> line(one.getKey(), one.getValue()))
+                .toList());
         if (Files.notExists(file) || (isOne(file) && !Files.readString(file).equals(text))) {
             KarafHome.write(file, text.getBytes(StandardCharsets.ISO_8859_1));
         }
@@ -46,10 +46,22 @@ public final class ConfigCopy {
         }
     }
 
-    private static String withHeader(String lines) {
-        var checksum = new CRC32();
-        checksum.update(lines.getBytes(StandardCharsets.ISO_8859_1));
-        return HEADER.formatted(checksum.getValue()) + lines;
+    /// A placeholder is escaped as Karaf does, so that it survives an edit of its line.
+    private static String line(String key, String value) {
+        return escaped(key).replaceAll("[ =:#!]", "\\\\$0") + " = "
+                + escaped(value.replaceAll("\\$\\{([^}]*)}", "\\$\\\\{$1\\\\}")).replaceFirst("^ ", "\\\\ ");
+    }
+
+    private static String withHeader(List<String> lines) {
+        var checksums = new StringBuilder();
+        var body = new StringBuilder();
+        for (String line : lines) {
+            var checksum = new CRC32();
+            checksum.update(line.strip().getBytes(StandardCharsets.UTF_8));
+            checksums.append(" %08x".formatted(checksum.getValue()));
+            body.append(line).append('\n');
+        }
+        return HEADER.formatted(checksums) + body;
     }
 
     /// In ASCII, because its readers assume different encodings.

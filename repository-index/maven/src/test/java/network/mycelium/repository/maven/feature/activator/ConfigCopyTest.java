@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import java.util.Properties;
+import org.apache.felix.utils.properties.TypedProperties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,15 @@ class ConfigCopyTest {
             read.load(in);
         }
         assertThat(read).isEqualTo(values);
+    }
+
+    @Test
+    void karafs_parser_reads_a_literal_placeholder_back() throws IOException {
+        Path file = config.resolve("a.cfg");
+        ConfigCopy.write(file, Map.of("route", "log:${body}/${id}"));
+        var read = new TypedProperties();
+        read.load(file.toFile());
+        assertThat(read.get("route")).isEqualTo("log:${body}/${id}");
     }
 
     @Test
