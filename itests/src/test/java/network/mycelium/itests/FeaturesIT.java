@@ -177,6 +177,31 @@ class FeaturesIT {
     }
 
     @Test
+    void an_update_of_only_the_configuration_is_undone_if_a_bundle_fails_with_it() throws Exception {
+        Path door = TestBundle.named("test.door", "1.0.0").activator("""
+                        var file = java.nio.file.Path.of(context.getProperty("karaf.etc"), "test.door.cfg");
+                        if (java.nio.file.Files.readString(file).contains("width = 2")) {
+                            throw new IllegalStateException("too wide");
+                        }""", "").write(temp.resolve("door"));
+        try (var network = new TestNetwork(temp)) {
+            NodeProcess node = network.founder();
+            for (String version : List.of("1", "2")) {
+                Path features = Files.writeString(temp.resolve("house.xml"), """
+                        <features><feature name="house" version="%s">
+                          <config name="test.door">width = %1$s</config><bundle>%s</bundle>
+                        </feature></features>""".formatted(version, door.toUri()));
+                node.send("network", "import", features.toString(), "--yes").ok();
+            }
+            node.send("component", "load", "house@1.0.0").ok();
+
+            assertThat(node.send("component", "update", "house").err()).contains("too wide", "was undone");
+
+            TestNetwork.awaitActive(node, "house");
+            assertThat(node.home.resolve("etc/test.door.cfg")).content().endsWith("\nwidth = 1\n");
+        }
+    }
+
+    @Test
     void an_imported_feature_runs_again_after_a_restore_of_the_only_node() throws Exception {
         try (var network = new TestNetwork(temp)) {
             NodeProcess node = network.founder();

@@ -10,6 +10,7 @@ import java.util.Set;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.ComponentManager.Progress;
+import network.mycelium.component.provider.framework.ConfigHandover;
 import network.mycelium.component.provider.framework.Difference;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.plan.Planner;

@@ -2,8 +2,10 @@ package network.mycelium.repository.provider.resolve;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import network.mycelium.repository.RepositoryIndex.Request;
 import network.mycelium.repository.provider.index.IndexedResource;
@@ -39,6 +41,10 @@ final class Offers {
     private List<Capability> find(Requirement requirement) {
         List<Capability> offered = indexed.matching(requirement);
         offered.removeIf(c -> !isAllowed(c));
+        // Several indexes may offer one bundle, which must not be installed twice.
+        Map<String, Resource> first = new HashMap<>();
+        offered.forEach(c -> first.putIfAbsent(Requirements.name(c.getResource()), c.getResource()));
+        offered.removeIf(c -> !first.get(Requirements.name(c.getResource())).equals(c.getResource()));
         // The table's order breaks ties, the same way each time.
         offered.sort(Comparator.comparing(Offers::version).reversed());
         List<Capability> all = present.matching(requirement);

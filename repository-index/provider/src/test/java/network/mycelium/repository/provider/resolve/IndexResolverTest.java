@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import network.mycelium.repository.RepositoryIndex.Request;
 import network.mycelium.repository.RepositoryIndex.Resolution;
 import network.mycelium.repository.RepositoryIndex.Unresolvable;
 import network.mycelium.repository.provider.Repositories;
+import network.mycelium.repository.provider.index.CompactIndex;
 import network.mycelium.repository.provider.source.IndexFetcher;
 import network.mycelium.repository.provider.source.UrlReader;
 import network.mycelium.repository.provider.trust.TrustedSource;
@@ -39,11 +41,14 @@ class IndexResolverTest {
     }
 
     private IndexCatalog catalog(Path... bundles) throws Exception {
-        var location = repositories.publish("r", bundles);
+        return new IndexCatalog(List.of(index("r", bundles)));
+    }
+
+    private CompactIndex index(String name, Path... bundles) throws Exception {
+        var location = repositories.publish(name, bundles);
         var fetcher = new IndexFetcher(new UrlReader(Duration.ofSeconds(1), 1), temp.resolve("copies"));
-        return new IndexCatalog(
-                List.of(fetcher.fetch(new TrustedSource(location, Optional.of(repositories.id("r")), -1, ""))
-                        .index()));
+        return fetcher.fetch(new TrustedSource(location, Optional.of(repositories.id(name)), -1, ""))
+                .index();
     }
 
     private static Resolution resolve(IndexCatalog catalog, Set<String> avoid, Resource... present)
@@ -59,6 +64,20 @@ class IndexResolverTest {
 
     private Path user(String... headers) throws Exception {
         return repositories.bundle("user", "1.0.0", headers);
+    }
+
+    @Test
+    void a_bundle_that_two_indexes_offer_is_one_candidate() throws Exception {
+        Path user = user();
+        var catalog = new IndexCatalog(List.of(index("a", user), index("b", user)));
+        List<Integer> counts = new ArrayList<>();
+        var request = new Request(
+                List.of("osgi.identity;filter:=\"(osgi.identity=user)\""), List.of(), Map.of(), Set.of(), (_, all) -> {
+                    counts.add(all.size());
+                    return all;
+                });
+        assertThat(installed(new IndexResolver(catalog).resolve(request))).containsExactly("user 1.0.0");
+        assertThat(counts).containsOnly(1);
     }
 
     @Test

@@ -191,7 +191,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             Map<String, String> texts = new TreeMap<>();
             all.forEach((key, value) -> texts.put(key, text(value)));
             ConfigCopy.write(file, texts);
-        } else if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() != Bundle.STOPPING) {
+        } else {
             ConfigCopy.delete(file);
         }
     }
@@ -263,11 +263,18 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     }
 
     @Override
-    public void stop(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
+    public void stop(BundleContext bundleContext) throws IOException, InvalidSyntaxException, InterruptedException {
         synchronized (lock()) {
             supplier.unregister();
             supplier = null;
+            // The values stay for the next start, and Configuration Admin may have stopped already.
+            if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING) {
+                return;
+            }
             update();
+        }
+        if (!suppliers().isEmpty()) {
+            KarafHome.awaitDelivery(context);
         }
     }
 

@@ -39,7 +39,7 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
     private ServiceRegistration<?> supplier;
 
     @Override
-    public void start(BundleContext context) throws IOException, InvalidSyntaxException {
+    public void start(BundleContext context) throws IOException, InvalidSyntaxException, InterruptedException {
         var headers = context.getBundle().getHeaders("");
         name = headers.get(NAME_HEADER);
         String[] parts = name.split("/", 2);
@@ -49,13 +49,17 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
         original = Path.of(context.getProperty("mycelium.home"), "data", "configfiles", id);
         content = KarafHome.entry(context, FILE);
         override = "override".equals(headers.get(ConfigActivator.MODE_HEADER));
+        boolean isWritten;
         synchronized (lock()) {
-            call();
+            isWritten = call();
             supplier = context.registerService(Callable.class, this, new Hashtable<>(Map.of(PATH, name)));
         }
         // The feature's bundles start next, and some read their configuration only once.
         for (ServiceReference<Runnable> reader : context.getServiceReferences(Runnable.class, CONFIG_READER)) {
             context.getService(reader).run();
+        }
+        if (isWritten) {
+            KarafHome.awaitDelivery(context);
         }
     }
 

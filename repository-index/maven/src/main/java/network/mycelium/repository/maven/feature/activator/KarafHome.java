@@ -2,14 +2,25 @@ package network.mycelium.repository.maven.feature.activator;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Hashtable;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.cm.ManagedService;
 
-/// The directories and files of a generated bundle.
+/// What a generated bundle uses of its node.
 public final class KarafHome {
+    /// Less than the timeout of a stop.
+    private static final int DELIVERY_SECONDS = 10;
+
     private KarafHome() {}
 
     /// The value of a placeholder, or null. Nodes of earlier releases do not define Karaf's directories.
@@ -28,6 +39,21 @@ public final class KarafHome {
                 : Path.of(context.getProperty("mycelium.home"), directory)
                         .normalize()
                         .toString();
+    }
+
+    /// Waits until managed services have the configurations that were changed, so that the bundles which start next
+    /// find the new data source and not the old one. Configuration Admin calls them in order, on one thread.
+    static void awaitDelivery(BundleContext context) throws InterruptedException {
+        var called = new CountDownLatch(1);
+        ServiceRegistration<?> last = context.registerService(
+                ManagedService.class,
+                _ -> called.countDown(),
+                new Hashtable<>(Map.of(Constants.SERVICE_PID, "karaf.config.delivered")));
+        if (!called.await(DELIVERY_SECONDS, TimeUnit.SECONDS)) {
+            System.getLogger(KarafHome.class.getName())
+                    .log(Level.WARNING, "a bundle is still applying its configuration");
+        }
+        last.unregister();
     }
 
     /// Replaces a file atomically. Only its owner can read it.
