@@ -68,9 +68,10 @@ supervise() {
   (trap - INT QUIT; MYCELIUM_INSTALLED=$dist MYCELIUM_SUPERVISOR=$$ exec "${tied[@]}" "$from/mycelium" "$@") <&0 &
   node=$!
   [ -z "$stopping" ] || kill "$node"
-  local expired=
+  local expired='' why
   if [ -n "$trial" ] && ! await $((seconds * 4)) test -e "$slots/$trial"; then
-    explain "it was not healthy within $seconds seconds$(last_reason)"
+    why="it was not healthy within $seconds seconds$(last_reason)"
+    explain "$why"
     if rename "$trial" failed; then
       echo "mycelium: the new distribution was not healthy in time; the previous one starts." >&2
       expired=1
@@ -83,7 +84,11 @@ supervise() {
   outcome=0
   wait "$node" || outcome=$?
   node=
-  [ -z "$expired" ] || outcome=$restart
+  if [ -n "$expired" ]; then
+    # The node may have replaced the reason while it stopped.
+    explain "$why"
+    outcome=$restart
+  fi
 }
 
 # Returns only if the installed distribution is to start in this process.

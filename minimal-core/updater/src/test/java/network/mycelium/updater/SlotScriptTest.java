@@ -42,9 +42,14 @@ class SlotScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exec sleep 600", "trap '' TERM; exec sleep 600"})
+    @ValueSource(
+            strings = {
+                "exec sleep 600",
+                "trap '' TERM; exec sleep 600",
+                "trap 'echo late >%s; exit' TERM; while :; do sleep 0.01; done"
+            })
     void a_version_that_hangs_is_stopped_at_the_timeout(String node) throws Exception {
-        planTrial(node);
+        planTrial(node.formatted(slots.resolve("reason")));
         host.slots.plan(host.slots.planned().orElseThrow(), Duration.ofSeconds(1), List.of());
         host.slots.explain("component weather is FAILED");
 
