@@ -1,6 +1,5 @@
 package network.mycelium.itests;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
@@ -46,9 +45,9 @@ class KubernetesDashboardIT {
                 client.send("POST", DEPLOYMENTS, WEB, "Content-Type", "application/yaml")
                         .ok();
                 browser.awaitText("deployments/default/web");
-                assertThat(browser.value("document.querySelector('#kubernetes tbody tr').innerText"))
-                        .asString()
-                        .containsPattern("0 ?(/|of) ?3");
+                // Another part of the page may show the name before this table does.
+                browser.awaitValue(
+                        "/0 ?([/]|of) ?3/.test(document.querySelector('#kubernetes tbody tr')?.innerText)", true);
 
                 client.send("DELETE", DEPLOYMENTS + "/web", "").ok();
                 browser.awaitText(EMPTY);
