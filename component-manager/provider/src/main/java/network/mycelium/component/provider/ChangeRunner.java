@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import network.mycelium.component.provider.framework.ConfigHandover;
 import network.mycelium.component.provider.framework.Difference;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
+import network.mycelium.component.provider.framework.Reconfiguration;
 import network.mycelium.component.provider.framework.ResolutionFailure;
 import network.mycelium.component.provider.framework.ThreadLeaks;
 import network.mycelium.component.provider.framework.Wires;
@@ -179,7 +181,7 @@ final class ChangeRunner {
                     start(added, added, added, ConfigHandover.NONE);
                 }
             } catch (ComponentException e) {
-                throw e.kind() == Kind.NOT_READY && !draft.plan().stop().isEmpty() ? besideOld(e) : e;
+                throw draft.besideOld(e);
             }
             if (state.isPresent()) {
                 state.get().transfer();
@@ -187,14 +189,6 @@ final class ChangeRunner {
             if (!draft.plan().restart().isEmpty() || !difference().rewire().isEmpty()) {
                 rewire(false);
             }
-        }
-
-        private ComponentException besideOld(ComponentException failure) {
-            return new ComponentException(
-                    failure.kind(),
-                    failure.getMessage() + " It started beside the old version; if both need the same port or name,"
-                            + " use --order stop-first.",
-                    failure.getCause());
         }
 
         private void replace() throws ComponentException {
@@ -222,7 +216,8 @@ final class ChangeRunner {
             List<Bundle> started = new ArrayList<>(dependents);
             started.removeIf(bundle -> !InstalledBundles.isStarted(bundle));
             // A dependent that was not ready before does not fail the change.
-            List<Bundle> awaited = new ArrayList<>(started);
+            Set<Bundle> awaited = new LinkedHashSet<>(started);
+            awaited.addAll(new Reconfiguration(draft.before(), draft.next()).affected(installed.all()));
             awaited.removeIf(bundle -> !readiness.problem(List.of(bundle)).isEmpty());
             if (withNewBundles && readiness.problem(difference.remove()).isEmpty()) {
                 difference
@@ -246,7 +241,7 @@ final class ChangeRunner {
                 throw notRewired(problem);
             }
             List.of(resolved, started, awaited).forEach(bundles -> bundles.addAll(added));
-            start(resolved, started, awaited, handover);
+            start(resolved, started, List.copyOf(awaited), handover);
         }
 
         private ComponentException notRewired(String problem) {

@@ -171,6 +171,23 @@ class FeaturePlanTest extends FeatureWorkbench {
     }
 
     @Test
+    void an_application_starts_after_and_stops_before_its_nested_features_and_their_conditionals() throws Exception {
+        bench.publish(
+                feature("f", "1.0.0", "app 1.0.0").add(REQUIRE, nested("pool")).add(REQUIRE, nested("tx")),
+                feature("pool", "1.0.0", "pool 1.0.0"),
+                feature("tx", "1.0.0", "manager 1.0.0"),
+                conditional("tx", nested("pool"), "bridge 1.0.0"),
+                plain("app"),
+                plain("pool"),
+                plain("manager"),
+                plain("bridge"));
+        var set = bench.load("f").onDisk();
+        assertThat(set.running().stream().map(set::id))
+                .startsWith("pool 1.0.0", "manager 1.0.0", "bridge 1.0.0", "app 1.0.0");
+        assertThat(bench.draft(Kind.UNLOAD, "f").plan().stop()).containsSubsequence("app 1.0.0", "bridge 1.0.0");
+    }
+
+    @Test
     void a_bundle_that_is_not_to_start_is_resolved_and_ready() throws Exception {
         bench.publish(feature("f", "1.0.0", "idle 1.0.0;start=false"), plain("idle"))
                 .load("f");

@@ -19,6 +19,7 @@ public final class BaseActivator implements BundleActivator {
 
     @Override
     public void start(BundleContext context) throws Exception {
+        new OrphanedConfigs(context).remove();
         locator.start(context);
         repair = new AriesProxyRepair(context);
         repair.open();

@@ -106,7 +106,7 @@ final class BlueprintContainers {
     }
 
     /// See OSGi Compendium 121.3.4.
-    private static boolean hasDefinitions(Bundle bundle) {
+    static boolean hasDefinitions(Bundle bundle) {
         String header = new BundleTraits(bundle).header("Bundle-Blueprint");
         for (String clause : (header == null ? "OSGI-INF/blueprint/" : header).split(",", -1)) {
             String path = clause.split(";", 2)[0].strip();

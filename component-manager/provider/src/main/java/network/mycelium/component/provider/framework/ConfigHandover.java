@@ -1,15 +1,11 @@
 package network.mycelium.component.provider.framework;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import network.mycelium.component.provider.state.Link;
 import network.mycelium.component.provider.state.NodeSet;
 import org.osgi.framework.Bundle;
-import org.osgi.framework.namespace.IdentityNamespace;
 
 /// Splits the bundles that a change removes. One that supplies a feature's configuration goes only when its successor
 /// has started, because a server would fall back to its defaults in between.
@@ -29,64 +25,47 @@ public record ConfigHandover(List<Bundle> first, List<Bundle> last) {
 
     public static ConfigHandover of(List<Bundle> removed, NodeSet next) {
         Set<String> supplied = next.running().stream()
-                .map(digest -> next.id(digest).split(" ", 2)[0])
-                .filter(name -> name.startsWith(PREFIX))
-                .map(ConfigHandover::withoutHash)
+                .map(next::id)
+                .filter(ConfigHandover::isSupplier)
+                .map(ConfigHandover::label)
                 .collect(Collectors.toSet());
         var parts = removed.stream()
                 .collect(Collectors.partitioningBy(
-                        bundle -> isSupplier(bundle) && supplied.contains(withoutHash(bundle.getSymbolicName()))));
+                        bundle -> isSupplier(id(bundle)) && supplied.contains(label(id(bundle)))));
         return new ConfigHandover(parts.get(false), parts.get(true));
     }
 
-    /// Starts bundles in their order, after the new suppliers have replaced the old ones.
+    /// Starts bundles in their order, after the suppliers of all features have started and replaced the old ones.
     public <E extends Exception> void start(List<Bundle> ordered, Start<E> start, Consumer<List<Bundle>> remove)
             throws E {
-        List<Bundle> rest = new ArrayList<>(ordered);
+        var parts = ordered.stream().collect(Collectors.partitioningBy(bundle -> isSupplier(id(bundle))));
+        for (Bundle bundle : parts.get(true)) {
+            start.start(bundle);
+        }
         if (!last.isEmpty()) {
-            for (Bundle bundle : ordered) {
-                if (isSupplier(bundle)) {
-                    start.start(bundle);
-                    rest.remove(bundle);
-                }
-            }
             remove.accept(last);
         }
-        for (Bundle bundle : rest) {
+        for (Bundle bundle : parts.get(false)) {
             start.start(bundle);
         }
     }
 
-    /// The digests of the bundles that a feature with a new configuration lists, unless other components use them.
-    /// They restart, because some read their configuration only then, and a failure would not show before.
-    static Set<String> reconfigured(NodeSet from, NodeSet to) {
-        Set<String> before = from.running();
-        Set<String> listed = new HashSet<>();
-        for (Set<Link> links : to.links().values()) {
-            if (links.stream().map(Link::provider).anyMatch(one -> isSupplier(to, one) && !before.contains(one))) {
-                links.stream()
-                        .filter(link -> link.capability().startsWith(IdentityNamespace.IDENTITY_NAMESPACE + "="))
-                        .forEach(link -> listed.add(link.provider()));
-            }
-        }
-        listed.retainAll(before);
-        listed.removeIf(digest -> isSupplier(to, digest)
-                || to.components().values().stream()
-                                .filter(one -> one.bundles().contains(digest))
-                                .count()
-                        > 1);
-        return listed;
+    private static String id(Bundle bundle) {
+        return bundle.getSymbolicName() + " " + bundle.getVersion();
     }
 
-    private static boolean isSupplier(NodeSet set, String digest) {
-        return set.bundles().containsKey(digest) && set.id(digest).startsWith(PREFIX);
+    /// @param id the name and version of a bundle
+    public static boolean isSupplier(String id) {
+        return id.startsWith(PREFIX);
     }
 
-    private static boolean isSupplier(Bundle bundle) {
-        return String.valueOf(bundle.getSymbolicName()).startsWith(PREFIX);
+    /// The same for the `<config>` and the `<configfile>` of a PID.
+    static String label(String id) {
+        return plain(id.substring(PREFIX.length()).replaceFirst("(\\.cfg)?\\.[^. ]* .*", ""));
     }
 
-    private static String withoutHash(String name) {
-        return name.substring(0, name.lastIndexOf('.'));
+    /// Without what a symbolic name or a file name may have changed of a PID.
+    static String plain(String pid) {
+        return pid.replaceAll("[^A-Za-z0-9]", "");
     }
 }

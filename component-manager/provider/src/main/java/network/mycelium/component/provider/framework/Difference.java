@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.component.provider.state.Link;
@@ -32,10 +31,7 @@ public record Difference(List<Bundle> remove, List<Bundle> rewire) {
                 .map(Map.Entry::getValue)
                 .toList();
         Set<Bundle> changed = new HashSet<>(remove);
-        ConfigHandover.reconfigured(from, to).stream()
-                .map(all::get)
-                .filter(Objects::nonNull)
-                .forEach(changed::add);
+        changed.addAll(new Reconfiguration(from, to).restarted(all));
         Map<String, Set<Link>> observed = Wires.observed(all.values());
         for (String digest : running) {
             Set<Link> wanted = to.links().get(digest);

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mycelium.component.ComponentException;
 import network.mycelium.component.Plan;
 import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.provider.state.NodeSet;
@@ -51,5 +52,17 @@ public record Draft(
         components.put(record.key(), record);
         NodeSet kept = before.withLinks(next.links()).next(components, before.bundles());
         return new Draft(plan, Optional.of(record), Optional.empty(), install, before, kept, replaceFirst);
+    }
+
+    /// Adds the remedy to the failure of a start beside the old version.
+    public ComponentException besideOld(ComponentException failure) {
+        if (failure.kind() != ComponentException.Kind.NOT_READY || plan.stop().isEmpty()) {
+            return failure;
+        }
+        return new ComponentException(
+                failure.kind(),
+                failure.getMessage() + " It started beside the old version; if both need the same port or name,"
+                        + " use --order stop-first.",
+                failure.getCause());
     }
 }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -55,20 +56,25 @@ final class FeatureClosures {
     }
 
     private boolean isMet(Resource conditional, Set<Resource> closure) {
-        Object owner = conditional
-                .getCapabilities(FeatureManifest.CONDITIONAL)
-                .getFirst()
-                .getAttributes()
-                .get(FeatureManifest.CONDITIONAL);
-        if (features(closure)
-                .flatMap(feature -> feature.getCapabilities(FeatureManifest.FEATURE).stream())
-                .noneMatch(name -> owner.equals(name.getAttributes().get(FeatureManifest.FEATURE)))) {
+        if (owner(conditional, closure).isEmpty()) {
             return false;
         }
         Set<Resource> running = all();
         graph.available().stream().filter(Resources::isCore).forEach(running::add);
         return FeatureManifest.requirements(conditional, FeatureManifest.CONDITION).stream()
                 .allMatch(condition -> running.stream().anyMatch(provider -> meets(provider, condition)));
+    }
+
+    private static Optional<Resource> owner(Resource conditional, Collection<Resource> bundles) {
+        Object owner = conditional
+                .getCapabilities(FeatureManifest.CONDITIONAL)
+                .getFirst()
+                .getAttributes()
+                .get(FeatureManifest.CONDITIONAL);
+        return features(bundles)
+                .filter(feature -> feature.getCapabilities(FeatureManifest.FEATURE).stream()
+                        .anyMatch(name -> owner.equals(name.getAttributes().get(FeatureManifest.FEATURE))))
+                .findFirst();
     }
 
     private boolean isUsed(Resource feature, Set<Resource> closure) {
@@ -110,7 +116,8 @@ final class FeatureClosures {
     }
 
     /// The bundles of one component in the order of their start: each after what it needs, and those of features by
-    /// prerequisites and start levels.
+    /// prerequisites and start levels. Within a level, a feature's bundles follow those of its nested features and
+    /// their conditionals, so that an application stops before the services that it uses.
     List<Resource> of(Resource root) {
         List<Resource> bundles = new ArrayList<>(closures.get(root));
         Map<Resource, Integer> stages = new HashMap<>();
@@ -118,16 +125,20 @@ final class FeatureClosures {
         if (stages.isEmpty()) {
             return bundles;
         }
+        bundles.remove(root);
+        bundles.add(root);
         Map<String, Position> positions = new HashMap<>();
         stages.forEach((feature, stage) -> {
             positions.put(Resources.id(feature), Position.LAST);
+            int turn = bundles.indexOf(
+                    FeatureManifest.isConditional(feature)
+                            ? owner(feature, bundles).orElse(feature)
+                            : feature);
             for (Member member : FeatureManifest.members(feature)) {
-                positions.merge(member.id(), new Position(stage, member.startLevel()), Position::earliest);
+                positions.merge(member.id(), new Position(stage, member.startLevel(), turn), Position::earliest);
             }
         });
         positions.put(Resources.id(root), Position.LAST);
-        bundles.remove(root);
-        bundles.add(root);
         // What no feature lists comes first: the base, and the bundles with the configurations.
         bundles.sort(
                 Comparator.comparing(b -> positions.getOrDefault(Resources.id(b), Position.FIRST), Position.ORDER));
@@ -135,14 +146,17 @@ final class FeatureClosures {
     }
 
     /// @param stage the higher, the earlier
-    private record Position(int stage, long level) {
-        static final Position FIRST = new Position(Integer.MAX_VALUE, 0);
-        static final Position LAST = new Position(-1, 0);
-        static final Comparator<Position> ORDER =
-                Comparator.comparingInt(Position::stage).reversed().thenComparingLong(Position::level);
+    /// @param turn of the feature that lists the bundle
+    private record Position(int stage, long level, int turn) {
+        static final Position FIRST = new Position(Integer.MAX_VALUE, 0, 0);
+        static final Position LAST = new Position(-1, 0, 0);
+        static final Comparator<Position> ORDER = Comparator.comparingInt(Position::stage)
+                .reversed()
+                .thenComparingLong(Position::level)
+                .thenComparingInt(Position::turn);
 
         Position earliest(Position other) {
-            return new Position(Math.max(stage, other.stage), Math.min(level, other.level));
+            return new Position(Math.max(stage, other.stage), Math.min(level, other.level), Math.min(turn, other.turn));
         }
     }
 

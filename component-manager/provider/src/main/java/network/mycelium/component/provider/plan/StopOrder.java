@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.mycelium.component.UpdateOrder;
+import network.mycelium.component.provider.framework.ConfigHandover;
 import network.mycelium.component.provider.framework.Difference;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Overlap;
@@ -53,6 +55,11 @@ record StopOrder(Inventory now, Solution solution, List<Resource> added, Differe
         Set<Bundle> rewired = new HashSet<>(difference.rewire());
         if (rewired.stream().anyMatch(InstalledBundles::isFragment)) {
             return Optional.of("a fragment changes its host");
+        }
+        boolean reconfigures = Stream.concat(added.stream(), leaving().stream())
+                .anyMatch(bundle -> ConfigHandover.isSupplier(Resources.id(bundle)));
+        if (reconfigures && !leaving().isEmpty()) {
+            return Optional.of("the configuration of a feature changes");
         }
         for (Resource bundle : added) {
             // An earlier version may lack the directive, and still hold what made its successor a singleton.

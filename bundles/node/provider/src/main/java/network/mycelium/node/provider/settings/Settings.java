@@ -1,6 +1,7 @@
 package network.mycelium.node.provider.settings;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ public final class Settings {
         context.addBundleListener(bundles);
         // For a feature that has written a file, and starts its bundles next.
         reader = context.registerService(
-                Runnable.class, this::apply, FrameworkUtil.asDictionary(Map.of("mycelium.directory", "config")));
+                Runnable.class, this::deliver, FrameworkUtil.asDictionary(Map.of("mycelium.directory", "config")));
         watch.start();
     }
 
@@ -200,6 +201,15 @@ public final class Settings {
             lock.unlock();
         }
         Delivery.await(context, configurations, patience);
+    }
+
+    private void deliver() {
+        apply();
+        try {
+            Delivery.await(context, configurations, patience);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static Setting find(String pid, String key, Metatype known) {

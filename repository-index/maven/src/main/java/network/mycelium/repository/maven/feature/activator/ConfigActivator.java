@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Dictionary;
-import java.util.HashSet;
 import java.util.Hashtable;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +49,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     private static final String PID = "karaf.config.pid";
     private static final String VALUES = "karaf.config.values";
     private static final String PRIORITY = "karaf.config.priority";
+    private static final String FEATURES = "karaf.config.features";
     private static final int OVERRIDE = 2000;
     private static final int NORMAL = 1000;
 
@@ -64,7 +65,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     private volatile ServiceRegistration<?> supplier;
 
     @Override
-    public void start(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
+    public void start(BundleContext bundleContext) throws IOException, InvalidSyntaxException, InterruptedException {
         context = bundleContext;
         pid = context.getBundle().getHeaders("").get(PID_HEADER);
         ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);
@@ -73,14 +74,21 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         }
         admin = context.getService(reference);
         Map<String, Object> values = ConfigValues.read(context);
+        List<String> features = features();
+        boolean isChanged;
         synchronized (lock()) {
             plugin(REMOVE_RANKING, this::removeDefaults);
             plugin(FILL_RANKING, this::complete);
             supplier = context.registerService(
                     ConfigurationListener.class,
                     this,
-                    new Hashtable<>(Map.of(PID, pid, VALUES, values, PRIORITY, priority())));
-            update();
+                    new Hashtable<>(
+                            Map.of(PID, pid, VALUES, values, PRIORITY, priority(features), FEATURES, features)));
+            warnOfConflicts();
+            isChanged = update();
+        }
+        if (isChanged) {
+            KarafHome.awaitDelivery(context);
         }
     }
 
@@ -96,27 +104,59 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     }
 
     /// A feature outranks those that are nested in it.
-    private int priority() {
+    private int priority(List<String> features) {
         String mode = context.getBundle().getHeaders("").get(MODE_HEADER);
-        return ("override".equals(mode) ? OVERRIDE : "append".equals(mode) ? 0 : NORMAL)
-                + context.getBundle().adapt(BundleWiring.class).getProvidedWires("osgi.identity").stream()
-                        .mapToInt(wire -> countNested(wire.getRequirerWiring(), new HashSet<>()))
-                        .max()
-                        .orElse(0);
+        return ("override".equals(mode) ? OVERRIDE : "append".equals(mode) ? 0 : NORMAL) + features.size();
     }
 
-    private static int countNested(BundleWiring feature, Set<BundleWiring> seen) {
-        if (seen.add(feature)) {
-            feature.getRequiredWires("karaf.feature").forEach(wire -> countNested(wire.getProviderWiring(), seen));
+    /// The name of this bundle's feature, then those of the features that are nested in it.
+    private List<String> features() {
+        return context.getBundle().adapt(BundleWiring.class).getProvidedWires("osgi.identity").stream()
+                .map(wire -> List.copyOf(withNested(wire.getRequirerWiring(), new LinkedHashSet<>())))
+                .max(Comparator.<List<String>>comparingInt(List::size).thenComparing(List::getFirst))
+                .orElse(List.of(""));
+    }
+
+    private static Set<String> withNested(BundleWiring feature, Set<String> names) {
+        if (names.add(feature.getRevision().getSymbolicName().replaceFirst("^karaf\\.feature\\.", ""))) {
+            feature.getRequiredWires("karaf.feature").forEach(wire -> withNested(wire.getProviderWiring(), names));
         }
-        return seen.size();
+        return names;
     }
 
+    private static List<?> features(ServiceReference<?> one) {
+        return (List<?>) one.getProperty(FEATURES);
+    }
+
+    /// A feature is meant to override those that are nested in it, but no others.
+    private void warnOfConflicts() {
+        Map<String, ServiceReference<?>> winners = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (ServiceReference<?> one : suppliers()) {
+            ((Map<?, ?>) one.getProperty(VALUES)).forEach((key, value) -> {
+                ServiceReference<?> winner = winners.computeIfAbsent((String) key, _ -> one);
+                Object other = features(one).getFirst();
+                if (!features(winner).contains(other)
+                        && !Objects.deepEquals(value, ((Map<?, ?>) winner.getProperty(VALUES)).get(key))) {
+                    System.getLogger(ConfigActivator.class.getName())
+                            .log(
+                                    Level.WARNING,
+                                    "the features {0} and {1} both set {2} of {3}; the value of {0} applies",
+                                    features(winner).getFirst(),
+                                    other,
+                                    key,
+                                    pid);
+                }
+            });
+        }
+    }
+
+    /// In an order that does not depend on when they started, so that all nodes agree.
     private List<ServiceReference<ConfigurationListener>> suppliers() {
         try {
             return context.getServiceReferences(ConfigurationListener.class, "(%s=%s)".formatted(PID, pid)).stream()
                     .sorted(Comparator.comparingInt((ServiceReference<?> one) -> -(Integer) one.getProperty(PRIORITY))
-                            .thenComparing(Comparator.reverseOrder()))
+                            .thenComparing(one -> (String) features(one).getFirst())
+                            .thenComparing(one -> one.getBundle().getSymbolicName()))
                     .toList();
         } catch (InvalidSyntaxException e) {
             throw new IllegalStateException("invalid PID " + pid, e);
@@ -181,8 +221,9 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         return AUTOMATIC.containsAll(Collections.list(properties.keys()));
     }
 
-    private void update() throws IOException, InvalidSyntaxException {
-        store();
+    /// @return whether the configuration has changed
+    private boolean update() throws IOException, InvalidSyntaxException {
+        boolean isChanged = store();
         Path file = Path.of(KarafHome.property(context, "karaf.etc"), ConfigCopy.fileName(pid));
         Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
         if (!suppliers().isEmpty() && found != null) {
@@ -192,8 +233,9 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             all.forEach((key, value) -> texts.put(key, text(value)));
             ConfigCopy.write(file, texts);
         } else {
-            ConfigCopy.delete(file);
+            ConfigCopy.release(file);
         }
+        return isChanged;
     }
 
     /// Several values are separated by commas.
@@ -204,7 +246,9 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     }
 
     /// Brings the stored defaults in line with the running features.
-    private void store() throws IOException, InvalidSyntaxException {
+    ///
+    /// @return whether they were not
+    private boolean store() throws IOException, InvalidSyntaxException {
         Configuration[] found = admin.listConfigurations("(service.pid=" + pid + ")");
         Dictionary<String, Object> properties = found == null ? new Hashtable<>() : found[0].getProperties();
         Map<String, Object> before = copy(properties);
@@ -212,9 +256,10 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
         if (!suppliers().isEmpty()) {
             properties.put(MARK, fill(properties, defaults()));
             // Configuration Admin has no atomic update, so a needless one could undo the operator's next change.
-            if (found == null || !hasValues(before, properties)) {
-                (found == null ? create() : found[0]).update(properties);
+            if (found != null && hasValues(before, properties)) {
+                return false;
             }
+            (found == null ? create() : found[0]).update(properties);
         } else if (found != null && isEmpty(found[0].getProcessedProperties(null))) {
             found[0].delete();
         } else if (found != null) {
@@ -223,6 +268,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             }
             found[0].update(properties);
         }
+        return true;
     }
 
     private static Map<String, Object> copy(Dictionary<String, Object> properties) {
@@ -273,9 +319,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             }
             update();
         }
-        if (!suppliers().isEmpty()) {
-            KarafHome.awaitDelivery(context);
-        }
+        KarafHome.awaitDelivery(context);
     }
 
     /// The same object in all bundles for this PID, although each has its own copy of this class.

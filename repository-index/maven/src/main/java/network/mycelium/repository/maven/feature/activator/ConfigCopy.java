@@ -12,7 +12,7 @@ import java.util.zip.CRC32;
 /// checksum of each line, by which the node takes only edited and added lines as the operator's settings.
 public final class ConfigCopy {
     private static final String HEADER = """
-            # A copy of the settings in effect. A line that you edit or add overrides its setting.
+            # A copy of the settings. A line that you edit or add overrides its setting, and ends the updates here.
             # Checksums of the copied lines:%s
             """;
 
@@ -40,9 +40,16 @@ public final class ConfigCopy {
         }
     }
 
-    static void delete(Path file) throws IOException {
+    /// Deletes a copy. One that was edited becomes the operator's whole, because its other lines have no source now.
+    static void release(Path file) throws IOException {
         if (isOne(file)) {
             Files.delete(file);
+        } else if (Files.isRegularFile(file)) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            String own = text.replaceAll("(?m)^# (A copy of the settings|Checksums of the copied lines:).*\\R", "");
+            if (!own.equals(text)) {
+                KarafHome.write(file, own.getBytes(StandardCharsets.ISO_8859_1));
+            }
         }
     }
 

@@ -28,8 +28,6 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
 
     private static final Logger LOG = System.getLogger(FileActivator.class.getName());
     private static final String PATH = "karaf.config.file";
-    /// Selects the service that applies the files of `config/` at once.
-    private static final String CONFIG_READER = "(mycelium.directory=config)";
 
     private String name;
     private Path file;
@@ -51,12 +49,12 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
         override = "override".equals(headers.get(ConfigActivator.MODE_HEADER));
         boolean isWritten;
         synchronized (lock()) {
+            // By this, Karaf's base finds the file after a crash.
+            if (Files.notExists(record())) {
+                KarafHome.write(record(), name.getBytes(StandardCharsets.UTF_8));
+            }
             isWritten = call();
             supplier = context.registerService(Callable.class, this, new Hashtable<>(Map.of(PATH, name)));
-        }
-        // The feature's bundles start next, and some read their configuration only once.
-        for (ServiceReference<Runnable> reader : context.getServiceReferences(Runnable.class, CONFIG_READER)) {
-            context.getService(reader).run();
         }
         if (isWritten) {
             KarafHome.awaitDelivery(context);
@@ -110,20 +108,29 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
             if (context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING) {
                 return;
             }
-            for (ServiceReference<?> other : context.getServiceReferences(Callable.class, "(" + PATH + "=*)")) {
-                if (name.equals(other.getProperty(PATH))
-                        && context.getService(other) instanceof Callable<?> successor) {
-                    successor.call();
-                    return;
-                }
-            }
-            if (isUnchanged()) {
-                Files.delete(file);
-            }
-            if (!Files.exists(file)) {
-                Files.deleteIfExists(original);
+            handOver(context);
+        }
+        KarafHome.awaitDelivery(context);
+    }
+
+    private void handOver(BundleContext context) throws Exception {
+        for (ServiceReference<?> other : context.getServiceReferences(Callable.class, "(" + PATH + "=*)")) {
+            if (name.equals(other.getProperty(PATH)) && context.getService(other) instanceof Callable<?> successor) {
+                successor.call();
+                return;
             }
         }
+        if (isUnchanged()) {
+            Files.delete(file);
+        }
+        if (!Files.exists(file)) {
+            Files.deleteIfExists(original);
+        }
+        Files.deleteIfExists(record());
+    }
+
+    private Path record() {
+        return original.resolveSibling(original.getFileName() + ".name");
     }
 
     /// The same object in all bundles for this file, although each has its own copy of this class.

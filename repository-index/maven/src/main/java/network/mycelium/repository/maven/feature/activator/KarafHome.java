@@ -13,6 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
+import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ManagedService;
 
@@ -41,9 +43,14 @@ public final class KarafHome {
                         .toString();
     }
 
-    /// Waits until managed services have the configurations that were changed, so that the bundles which start next
-    /// find the new data source and not the old one. Configuration Admin calls them in order, on one thread.
-    static void awaitDelivery(BundleContext context) throws InterruptedException {
+    /// Has the node apply the files of `config/`, and waits until running bundles have the configurations that were
+    /// changed. The bundles that start next then find the new data source and not the old one.
+    static void awaitDelivery(BundleContext context) throws InterruptedException, InvalidSyntaxException {
+        for (ServiceReference<Runnable> reader :
+                context.getServiceReferences(Runnable.class, "(mycelium.directory=config)")) {
+            context.getService(reader).run();
+        }
+        // Configuration Admin calls managed services in order, on one thread.
         var called = new CountDownLatch(1);
         ServiceRegistration<?> last = context.registerService(
                 ManagedService.class,

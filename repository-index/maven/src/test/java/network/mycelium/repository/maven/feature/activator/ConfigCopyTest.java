@@ -43,14 +43,14 @@ class ConfigCopyTest {
     void a_copy_is_replaced_and_deleted_until_it_is_edited() throws IOException {
         Path file = config.resolve(ConfigCopy.fileName("mailer~us"));
         ConfigCopy.write(file, Map.of("port", "25"));
-        ConfigCopy.delete(file);
+        ConfigCopy.release(file);
         assertThat(config).isEmptyDirectory();
 
         ConfigCopy.write(file, Map.of("port", "25"));
         ConfigCopy.write(file, Map.of("port", "26"));
         Files.writeString(file, "host = a\n", StandardOpenOption.APPEND);
         ConfigCopy.write(file, Map.of("port", "27"));
-        ConfigCopy.delete(file);
-        assertThat(config.resolve("mailer-us.cfg")).content().endsWith("\nport = 26\nhost = a\n");
+        ConfigCopy.release(file);
+        assertThat(config.resolve("mailer-us.cfg")).hasContent("port = 26\nhost = a\n");
     }
 }
