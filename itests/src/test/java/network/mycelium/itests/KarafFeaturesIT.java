@@ -130,13 +130,16 @@ class KarafFeaturesIT {
     @MethodSource("rows")
     void on_karaf(KarafRow row) throws Exception {
         String features = application(row).toUri().toString();
+        int before = karaf().log().length();
         try {
-            assertThat(karaf().send("install", features, row.feature())).isEqualTo("ok");
+            assertThat(karaf.send("install", features, row.feature())).isEqualTo("ok");
             if (!row.value("karaf-fails").isEmpty()) {
                 assertLogged(List.of(row.value("karaf-fails")), karaf.log());
                 return;
             }
-            assertThat(karaf.send("call")).isEqualTo("result: " + row.value("returns"));
+            assertThat(karaf.send("call"))
+                    .as("with the log of Karaf:%n%s", karaf.log().substring(before))
+                    .isEqualTo("result: " + row.value("returns"));
             assertThat(karaf.send("restart")).isEqualTo("ok");
             assertThat(karaf.send("call")).as("after the restart").isEqualTo("result: " + row.value("returns"));
             assertLogged(row.words("logs"), karaf.log());
