@@ -9,6 +9,7 @@ import static org.ops4j.pax.exam.CoreOptions.bundle;
 import static org.ops4j.pax.exam.CoreOptions.frameworkProperty;
 import static org.ops4j.pax.exam.CoreOptions.frameworkStartLevel;
 import static org.ops4j.pax.exam.CoreOptions.junitBundles;
+import static org.ops4j.pax.exam.CoreOptions.systemPackage;
 import static org.ops4j.pax.exam.CoreOptions.systemProperty;
 
 import java.io.BufferedReader;
@@ -104,6 +105,8 @@ public class BundledComponentsIT {
                 frameworkProperty("mycelium.start").value(Long.toString(System.currentTimeMillis())),
                 frameworkProperty("felix.cm.pm").value("memory"),
                 bootDelegationPackages("jdk.jfr"),
+                // The launcher exports it for Karaf's base.
+                systemPackage("org.apache.karaf.jaas.boot.principal"),
                 frameworkStartLevel(100),
                 junitBundles()));
         return options.toArray(Option[]::new);
@@ -127,6 +130,8 @@ public class BundledComponentsIT {
         uses.put("ipfs", this::useIpfs);
         uses.put("ipfs-public", () -> contains(run("ipfs", "public"), "off"));
         uses.put("jobs", this::useJobs);
+        uses.put("karaf-base", () -> assertRegistered("javax.management.MBeanServer"));
+        uses.put("karaf-logging", () -> assertRegistered("org.ops4j.pax.logging.PaxLoggingService"));
         uses.put("mail", () -> assertRegistered("network.mycelium.telemetry.channel.AlertChannel"));
         uses.put("kubernetes", () -> contains(run("kubernetes", "kubeconfig"), "current-context"));
         uses.put("market", () -> contains(run("market", "offers"), "(none)"));
@@ -187,7 +192,7 @@ public class BundledComponentsIT {
         }
     }
 
-    /// For a component that only `telemetry` uses.
+    /// For a component that only other bundles use.
     private void assertRegistered(String service) throws Exception {
         assertEquals(service, 1, context.getAllServiceReferences(service, null).length);
     }

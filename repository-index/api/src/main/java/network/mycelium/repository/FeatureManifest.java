@@ -40,6 +40,8 @@ public final class FeatureManifest {
 
     /// The directive of a requirement that names no version in its features file. Its range starts at the version that
     /// was imported with it, which it gets unless other features run a higher one.
+    ///
+    /// @since 1.8
     public static final String LOWEST = "lowest";
 
     /// A bundle that a feature lists.

@@ -83,7 +83,7 @@ public interface RepositoryIndex {
         /// Whether a present resource exports the interface of a running service. The new bundles of a feature then
         /// use it even if the feature lists a newer version, because they would not see the service otherwise.
         ///
-        /// @since 1.7
+        /// @since 1.8
         default boolean hasServiceInterface(Resource present) {
             return false;
         }

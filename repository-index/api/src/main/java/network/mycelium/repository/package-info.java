@@ -3,7 +3,7 @@
 /// ([BundleStore][network.mycelium.repository.BundleStore]) and the publisher's side
 /// ([Publisher][network.mycelium.repository.Publisher]). The formats are in docs/formats.md.
 @Export
-@Version("1.7.0")
+@Version("1.8.0")
 package network.mycelium.repository;
 
 import org.osgi.annotation.bundle.Export;
