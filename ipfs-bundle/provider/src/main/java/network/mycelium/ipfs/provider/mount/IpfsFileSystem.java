@@ -8,6 +8,7 @@ import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -56,6 +57,8 @@ final class IpfsFileSystem implements FuseOperations {
     private final Errno errno;
     private final int owner;
     private final int group;
+    private final Instant mounted = Instant.now();
+    private final FileTimes times = new FileTimes(InstantSource.system());
     private final AtomicInteger running = new AtomicInteger();
     private final AtomicLong bytesRead = new AtomicLong();
     private final AtomicLong errors = new AtomicLong();
@@ -114,6 +117,7 @@ final class IpfsFileSystem implements FuseOperations {
             stat.setUid(owner);
             stat.setGid(group);
             stat.setNLink((short) 1);
+            setTimes(stat, mounted, mounted);
             if (path.equals("/") || path.equals("/ipfs") || path.equals("/ipns")) {
                 stat.setMode(Stat.S_IFDIR | 0555);
             } else if (path.startsWith(IPFS)) {
@@ -136,8 +140,21 @@ final class IpfsFileSystem implements FuseOperations {
         } else {
             stat.setMode(Stat.S_IFREG | (entry.mode().orElse(0444) & 0555));
             stat.setSize(entry.size());
+            StatBlocks.set(stat);
         }
-        entry.modified().ifPresent(time -> stat.mTime().set(Instant.ofEpochSecond(time.seconds(), time.nanos())));
+        Instant seen = times.of(path, entry.cid());
+        setTimes(
+                stat,
+                entry.modified()
+                        .map(time -> Instant.ofEpochSecond(time.seconds(), time.nanos()))
+                        .orElse(seen),
+                seen);
+    }
+
+    private static void setTimes(Stat stat, Instant modified, Instant changed) {
+        stat.mTime().set(modified);
+        stat.aTime().set(modified);
+        stat.cTime().set(changed);
     }
 
     private String target(String path) throws IOException {
