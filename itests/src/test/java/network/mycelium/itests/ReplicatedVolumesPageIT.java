@@ -155,6 +155,11 @@ class ReplicatedVolumesPageIT {
         await().atMost(LONGEST)
                 .until(() -> network.container("services", "notes").out().contains("where notes_data is in sync"));
         run(2, birch);
+        assertThat(network.nodes
+                        .get(birch)
+                        .send("volume", "export", "notes_data", temp + "/stale.tar")
+                        .err())
+                .contains("is stale", "node" + cedar);
         assertThat(founder.send("volume", "force", "notes_data", "node" + birch).exit())
                 .isEqualTo(1);
         run(3, birch);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +27,9 @@ public final class Archive {
     }
 
     private static Process tar(Path folder, String... what) throws IOException {
-        return new ProcessBuilder(command(folder, what))
-                .redirectError(Redirect.DISCARD)
-                .start();
+        var builder = new ProcessBuilder(command(folder, what)).redirectError(Redirect.DISCARD);
+        builder.environment().put("LC_ALL", "C");
+        return builder.start();
     }
 
     static InputStream encrypted(InputStream plain, Optional<byte[]> key) {
@@ -68,14 +69,21 @@ public final class Archive {
     }
 
     /// Unpacks an archive into an empty directory.
+    ///
+    /// @throws IOException also if it is truncated; the directory then has a part of it
     public static void into(Path folder, InputStream archive, Optional<byte[]> key) throws IOException {
-        Process process = tar(folder, "-x", "-p");
+        Process process = tar(folder, "-x", "-p", "--block-number");
         try {
             try (OutputStream out = process.getOutputStream();
                     InputStream in = key.isPresent() ? new DecryptingInput(archive, key.get()) : archive) {
                 in.transferTo(out);
             }
+            // tar accepts an archive that is cut between two files, and tells only where it stopped.
+            String end = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
             check(process, folder);
+            if (!end.contains("Block of NULs")) {
+                throw new IOException("the archive is truncated: its end marker is missing");
+            }
         } finally {
             kill(process);
         }

@@ -75,6 +75,26 @@ class ArchiveTest {
     }
 
     @Test
+    void an_archive_that_is_cut_at_any_block_before_its_end_marker_is_refused() throws Exception {
+        Files.write(from.resolve("inner/large"), new byte[2048]);
+        byte[] archive = archive(Optional.empty());
+        int refused = 0;
+        for (int length = 0; length <= archive.length; length += 512) {
+            Path target = Files.createDirectory(to.resolve("cut-" + length));
+            try {
+                Archive.into(target, new ByteArrayInputStream(archive, 0, length), Optional.empty());
+            } catch (IOException _) {
+                refused++;
+                continue;
+            }
+            assertThat(target.resolve("text")).hasContent("to look for");
+            assertThat(target.resolve("inner/large")).hasSize(2048);
+            assertThat(target.resolve("link")).isSymbolicLink();
+        }
+        assertThat(refused).isBetween(10, archive.length / 512);
+    }
+
+    @Test
     void an_archive_that_could_not_be_made_has_no_end() {
         assertThatThrownBy(() -> {
                     try (InputStream in = Archive.of(temp.resolve("nowhere"), Optional.empty())) {
