@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestBundle;
@@ -157,10 +158,24 @@ class FeatureConfigsIT {
         node.send("component", "load", "oak").ok();
         node.send("component", "load", "ash").ok();
         node.send("component", "restart", "oak").ok();
-        node.send("component", "restart", "ash").ok();
-        node.send("component", "restart", "oak").ok();
+        node.send("component", "unload", "oak").ok();
+        node.send("component", "load", "oak").ok();
         assertThat(Files.readAllLines(temp.resolve("elm"))).containsExactly("oak", "ash", "ash");
         assertThat(node.home.resolve("log/node.0.log")).content().contains("ash and oak both set width of test.elm");
+    }
+
+    @Test
+    void a_restart_does_not_turn_the_copied_lines_of_an_edited_file_into_settings() throws Exception {
+        String bundle = bundle("pane");
+        publish("pane", 1, config("pane", "1") + bundle, "");
+        publish("pane", 2, config("pane", "2") + bundle, "");
+        node.send("component", "load", "pane@1.0.0").ok();
+        Files.writeString(node.home.resolve("etc/test.pane.cfg"), "height = 5\n", StandardOpenOption.APPEND);
+
+        node.send("component", "restart", "pane").ok();
+        node.send("component", "update", "pane").ok();
+
+        assertThat(Files.readAllLines(temp.resolve("pane"))).containsExactly("1", "1", "2");
     }
 
     @Test

@@ -12,6 +12,7 @@ import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentException.Kind;
 import network.mycelium.component.ComponentManager.Progress;
+import network.mycelium.component.provider.framework.ConfigHandover;
 import network.mycelium.component.provider.framework.InstalledBundles;
 import network.mycelium.component.provider.framework.Readiness;
 import network.mycelium.component.provider.framework.WorkDeadline;
@@ -77,6 +78,11 @@ record ComponentRestart(Changes changes, InstalledBundles installed, Readiness r
                 .filter(one -> !named.contains(one))
                 .forEach(one -> one.bundles().forEach(own::remove));
         named.forEach(one -> own.add(one.root()));
+        // The configuration of a feature stays in effect, also for the bundles that keep running.
+        Map<String, Bundle> all = installed.all();
+        own.removeIf(digest -> ConfigHandover.isSupplier(set.id(digest))
+                && all.containsKey(digest)
+                && InstalledBundles.isStarted(all.get(digest)));
         List<Bundle> bundles = installed(List.copyOf(set.running())).stream()
                 .filter(bundle -> named.isEmpty()
                         ? (spec.name().equals(bundle.getSymbolicName())
