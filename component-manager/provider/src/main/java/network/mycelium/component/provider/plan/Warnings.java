@@ -37,10 +37,10 @@ final class Warnings {
                         .formatted(Resources.id(old), users, successor(old, chosen, result.root())));
             } else if (FeatureManifest.isFeature(old)) {
                 chosen.stream()
-                        .filter(other -> Resources.haveOneName(other, old)
-                                && solution.offered().containsKey(other))
-                        .forEach(other -> warnings.add("%s runs beside version %s, which is still used by %s"
-                                .formatted(Resources.id(other), Resources.version(old), users)));
+                        .filter(added -> Resources.haveOneName(added, old)
+                                && solution.offered().containsKey(added))
+                        .forEach(added -> warnings.add("%s runs beside version %s, which is still used by %s"
+                                .formatted(Resources.id(added), Resources.version(old), users)));
             } else if (!listed.contains(Resources.id(old))
                     && chosen.stream().anyMatch(bundle -> Resources.isNewer(bundle, old))) {
                 warnings.add("%s is still used by %s; `component update %s` moves its users to the newer version"
