@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import network.mycelium.support.deadline.Polling;
+import network.mycelium.support.deadline.ProgressDeadline;
 import network.mycelium.support.thread.Uninterruptible;
 
 /// What is mounted on this machine.
@@ -20,19 +21,18 @@ public final class Mounts {
                 && !device(folder).equals(device(folder.toAbsolutePath().getParent()));
     }
 
-    /// Unmounts a file system, and waits ten seconds for one that is busy. A process that is exiting still holds its
-    /// files, and so does any new child of this JVM until it has started.
+    /// Unmounts a file system, and waits for one that is busy, longer on a slow host. A process that is exiting still
+    /// holds its files, and so does any new child of this JVM until it has started.
     public static void unmount(Path point) throws IOException {
         Uninterruptible.cleanUp(() -> {
-            long begun = System.nanoTime();
+            var deadline = ProgressDeadline.loadAdjusted(BUSY_TIMEOUT);
             var polling = new Polling(Duration.ofMillis(20), Duration.ofSeconds(1));
             while (true) {
                 try {
                     Tool.run(List.of("umount", point.toString()));
                     return;
                 } catch (IOException e) {
-                    if (!String.valueOf(e.getMessage()).contains("is busy")
-                            || System.nanoTime() - begun > BUSY_TIMEOUT.toNanos()) {
+                    if (!String.valueOf(e.getMessage()).contains("is busy") || deadline.expired()) {
                         throw e;
                     }
                 }
