@@ -32,6 +32,7 @@ public record Reconfiguration(NodeSet from, NodeSet to) {
     /// Those of them that may read their configuration only at their start, unless other components use them. A
     /// server with a managed service keeps running, because it would start with its defaults.
     Set<Bundle> restarted(Map<String, Bundle> installed) {
+        Set<String> before = from.running();
         Set<Bundle> restarted = new HashSet<>();
         for (ComponentRecord component : to.components().values()) {
             Set<String> changed = changed(component);
@@ -42,7 +43,7 @@ public record Reconfiguration(NodeSet from, NodeSet to) {
             for (String digest : component.bundles()) {
                 Bundle bundle = installed.get(digest);
                 if (bundle != null
-                        && from.running().contains(digest)
+                        && before.contains(digest)
                         && !ConfigHandover.isSupplier(to.id(digest))
                         && !isShared(digest)
                         && needsRestart(bundle, listed.contains(digest), changed)) {
