@@ -42,6 +42,10 @@ record KarafFolder(Path folder, UnaryOperator<String> properties) {
                 continue;
             }
             String pid = KarafFile.pid(name);
+            if (files.size() >= SettingsFolder.MAX_FILES && !files.containsKey(pid)) {
+                problems.add(problem(pid, name, "it is ignored, as there are more than " + SettingsFolder.MAX_FILES));
+                continue;
+            }
             try {
                 byte[] content = TextFile.bytes(folder.resolve(name), SettingsFolder.MAX_FILE_BYTES);
                 if (KarafFile.isCopy(content)) {
@@ -50,9 +54,6 @@ record KarafFolder(Path folder, UnaryOperator<String> properties) {
                 String first = files.putIfAbsent(pid, name);
                 if (first != null) {
                     problems.add(problem(name, name, "it is ignored, because config/" + first + " has the same PID"));
-                } else if (files.size() > SettingsFolder.MAX_FILES) {
-                    problems.add(
-                            problem(pid, name, "it is ignored, as there are more than " + SettingsFolder.MAX_FILES));
                 } else {
                     all.put(pid, read(pid, content));
                 }
