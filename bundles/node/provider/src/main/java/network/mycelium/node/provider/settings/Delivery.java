@@ -3,13 +3,17 @@ package network.mycelium.node.provider.settings;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.Constants;
+import org.osgi.framework.FrameworkUtil;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.cm.ConfigurationListener;
+import org.osgi.service.cm.ManagedService;
 
 /// Waits until components have taken over the settings that were changed. Configuration Admin tells them afterwards, on
 /// a thread of its own, one change after the other: so all have heard of one when the next is told.
@@ -44,6 +48,25 @@ final class Delivery {
             Thread.currentThread().interrupt();
         } finally {
             registration.unregister();
+        }
+    }
+
+    /// The same for managed services, which Configuration Admin calls in order on another thread.
+    static void awaitManagedServices(BundleContext context, Duration timeout) {
+        var called = new CountDownLatch(1);
+        ServiceRegistration<?> last = context.registerService(
+                ManagedService.class,
+                _ -> called.countDown(),
+                FrameworkUtil.asDictionary(Map.of(Constants.SERVICE_PID, "karaf.config.delivered")));
+        try {
+            if (!ProgressDeadline.loadAdjusted(timeout).await(called::await)) {
+                System.getLogger(Delivery.class.getName())
+                        .log(Level.WARNING, "a bundle is still applying its configuration");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            last.unregister();
         }
     }
 }

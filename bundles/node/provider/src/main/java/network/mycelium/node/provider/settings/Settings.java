@@ -65,7 +65,7 @@ public final class Settings {
     private Set<SettingProblem> told = Set.of();
 
     /// With components that take a change over.
-    volatile Duration patience = Duration.ofSeconds(5);
+    volatile Duration deliveryTimeout = Duration.ofSeconds(5);
 
     /// Read by bundle events too, which must not wait.
     private volatile List<SettingProblem> problems = List.of();
@@ -200,16 +200,17 @@ public final class Settings {
         } finally {
             lock.unlock();
         }
-        Delivery.await(context, configurations, patience);
+        Delivery.await(context, configurations, deliveryTimeout);
     }
 
     private void deliver() {
         apply();
         try {
-            Delivery.await(context, configurations, patience);
+            Delivery.await(context, configurations, deliveryTimeout);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        Delivery.awaitManagedServices(context, deliveryTimeout.multipliedBy(2));
     }
 
     private static Setting find(String pid, String key, Metatype known) {

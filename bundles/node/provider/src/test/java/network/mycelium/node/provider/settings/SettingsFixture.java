@@ -1,5 +1,7 @@
 package network.mycelium.node.provider.settings;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -32,6 +34,7 @@ import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.cm.ConfigurationEvent;
 import org.osgi.service.cm.ConfigurationListener;
+import org.osgi.service.cm.ManagedService;
 
 /// Settings of a home in a test, with a bundle that describes those of `test.known`.
 public final class SettingsFixture implements AutoCloseable {
@@ -94,6 +97,10 @@ public final class SettingsFixture implements AutoCloseable {
         if (service instanceof Runnable one) {
             reader = one;
             return Fakes.of(ServiceRegistration.class, Map.of("unregister", Fakes.doing(a -> reader = null)));
+        }
+        if (service instanceof ManagedService managed) {
+            assertDoesNotThrow(() -> managed.updated(null));
+            return Fakes.of(ServiceRegistration.class, Map.of("unregister", Fakes.doing(a -> {})));
         }
         return listen((ConfigurationListener) service);
     }

@@ -152,7 +152,7 @@ class SettingsTest {
 
     @Test
     void a_command_returns_when_components_have_taken_the_change_over() throws Exception {
-        node.settings.patience = Duration.ofMinutes(5);
+        node.settings.deliveryTimeout = Duration.ofMinutes(5);
         Thread caller = Thread.currentThread();
         var taken = new AtomicBoolean();
         node.listen(event -> {

@@ -50,6 +50,9 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     private static final String VALUES = "karaf.config.values";
     private static final String PRIORITY = "karaf.config.priority";
     private static final String FEATURES = "karaf.config.features";
+    /// A property, because a reference has no bundle once its service is unregistered.
+    private static final String BUNDLE = "karaf.config.bundle";
+
     private static final int OVERRIDE = 2000;
     private static final int NORMAL = 1000;
 
@@ -65,7 +68,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     private volatile ServiceRegistration<?> supplier;
 
     @Override
-    public void start(BundleContext bundleContext) throws IOException, InvalidSyntaxException, InterruptedException {
+    public void start(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
         context = bundleContext;
         pid = context.getBundle().getHeaders("").get(PID_HEADER);
         ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);
@@ -82,8 +85,17 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             supplier = context.registerService(
                     ConfigurationListener.class,
                     this,
-                    new Hashtable<>(
-                            Map.of(PID, pid, VALUES, values, PRIORITY, priority(features), FEATURES, features)));
+                    new Hashtable<>(Map.of(
+                            PID,
+                            pid,
+                            VALUES,
+                            values,
+                            PRIORITY,
+                            priority(features),
+                            FEATURES,
+                            features,
+                            BUNDLE,
+                            context.getBundle().getSymbolicName())));
             warnOfConflicts();
             isChanged = update();
         }
@@ -156,7 +168,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
             return context.getServiceReferences(ConfigurationListener.class, "(%s=%s)".formatted(PID, pid)).stream()
                     .sorted(Comparator.comparingInt((ServiceReference<?> one) -> -(Integer) one.getProperty(PRIORITY))
                             .thenComparing(one -> (String) features(one).getFirst())
-                            .thenComparing(one -> one.getBundle().getSymbolicName()))
+                            .thenComparing(one -> (String) one.getProperty(BUNDLE)))
                     .toList();
         } catch (InvalidSyntaxException e) {
             throw new IllegalStateException("invalid PID " + pid, e);
@@ -309,7 +321,7 @@ public final class ConfigActivator implements BundleActivator, ConfigurationList
     }
 
     @Override
-    public void stop(BundleContext bundleContext) throws IOException, InvalidSyntaxException, InterruptedException {
+    public void stop(BundleContext bundleContext) throws IOException, InvalidSyntaxException {
         synchronized (lock()) {
             supplier.unregister();
             supplier = null;

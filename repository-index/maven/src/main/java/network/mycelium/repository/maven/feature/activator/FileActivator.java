@@ -37,7 +37,7 @@ public final class FileActivator implements BundleActivator, Callable<Boolean> {
     private ServiceRegistration<?> supplier;
 
     @Override
-    public void start(BundleContext context) throws IOException, InvalidSyntaxException, InterruptedException {
+    public void start(BundleContext context) throws IOException, InvalidSyntaxException {
         var headers = context.getBundle().getHeaders("");
         name = headers.get(NAME_HEADER);
         String[] parts = name.split("/", 2);

@@ -2,27 +2,16 @@ package network.mycelium.repository.maven.feature.activator;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Hashtable;
-import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.Constants;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
-import org.osgi.framework.ServiceRegistration;
-import org.osgi.service.cm.ManagedService;
 
 /// What a generated bundle uses of its node.
 public final class KarafHome {
-    /// Less than the timeout of a stop.
-    private static final int DELIVERY_SECONDS = 10;
-
     private KarafHome() {}
 
     /// The value of a placeholder, or null. Nodes of earlier releases do not define Karaf's directories.
@@ -45,22 +34,11 @@ public final class KarafHome {
 
     /// Has the node apply the files of `config/`, and waits until running bundles have the configurations that were
     /// changed. The bundles that start next then find the new data source and not the old one.
-    static void awaitDelivery(BundleContext context) throws InterruptedException, InvalidSyntaxException {
+    static void awaitDelivery(BundleContext context) throws InvalidSyntaxException {
         for (ServiceReference<Runnable> reader :
                 context.getServiceReferences(Runnable.class, "(mycelium.directory=config)")) {
             context.getService(reader).run();
         }
-        // Configuration Admin calls managed services in order, on one thread.
-        var called = new CountDownLatch(1);
-        ServiceRegistration<?> last = context.registerService(
-                ManagedService.class,
-                _ -> called.countDown(),
-                new Hashtable<>(Map.of(Constants.SERVICE_PID, "karaf.config.delivered")));
-        if (!called.await(DELIVERY_SECONDS, TimeUnit.SECONDS)) {
-            System.getLogger(KarafHome.class.getName())
-                    .log(Level.WARNING, "a bundle is still applying its configuration");
-        }
-        last.unregister();
     }
 
     /// Replaces a file atomically. Only its owner can read it.
