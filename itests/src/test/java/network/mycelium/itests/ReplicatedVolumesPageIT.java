@@ -133,11 +133,15 @@ class ReplicatedVolumesPageIT {
 
         run(5, birch);
         run(6, birch);
-        awaitCopies("db");
         run(7, birch);
-        awaitCopies("db", "current", "in-sync", "in-sync");
+        String[] restored = {"current", "in-sync", "in-sync", "retained", "retained", "retained"};
+        awaitCopies("db", restored);
+        assertThat(founder.send("ipfs", "pin", "ls").ok().out()).contains("snapshot db_data/before-update");
+        founder.send("volume", "delete-snapshot", "db_data", "before-update", "--yes")
+                .ok();
+        assertThat(rows(founder, "volume", "snapshots")).isEmpty();
         network.undeploy("db");
-        awaitCopies("db", "current", "in-sync", "in-sync");
+        awaitCopies("db", restored);
     }
 
     @Test

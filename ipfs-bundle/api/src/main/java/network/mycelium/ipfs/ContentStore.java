@@ -33,6 +33,14 @@ public interface ContentStore {
     /// Fetches all that a CID leads to, and keeps it until it is unpinned.
     void pin(Cid root) throws IOException;
 
+    /// As [#pin(Cid)], with a name that `ipfs pin ls` shows. A CID has one pin, so this replaces its name.
+    ///
+    /// @param name at most 255 characters
+    /// @since 1.6
+    default void pin(Cid root, String name) throws IOException {
+        pin(root);
+    }
+
     /// Removes the pin that [#add], [#pin] or an operator created. The pins of [holders][#holder] stay.
     ///
     /// @return whether it was pinned

@@ -223,7 +223,12 @@ public final class IpfsNode implements ContentStore {
 
     @Override
     public void pin(Cid root) throws IOException {
-        content.pin(root, "", true, patience);
+        pin(root, "");
+    }
+
+    @Override
+    public void pin(Cid root, String name) throws IOException {
+        content.pin(root, name, true, patience);
     }
 
     @Override

@@ -3,15 +3,15 @@ package network.mycelium.containers.volumes;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.containers.secrets.Tool;
+import network.mycelium.support.deadline.ProcessTimeout;
 
 /// Packs and unpacks a directory with the host's `tar`, including owners, permissions, links and extended attributes.
 public final class Archive {
@@ -26,10 +26,10 @@ public final class Archive {
         return command;
     }
 
-    private static Process tar(Path folder, String... what) throws IOException {
-        var builder = new ProcessBuilder(command(folder, what)).redirectError(Redirect.DISCARD);
+    private static ProcessBuilder tar(Path folder, String... what) {
+        var builder = new ProcessBuilder(command(folder, what));
         builder.environment().put("LC_ALL", "C");
-        return builder.start();
+        return builder;
     }
 
     static InputStream encrypted(InputStream plain, Optional<byte[]> key) {
@@ -40,7 +40,9 @@ public final class Archive {
     ///
     /// @param key 32 bytes, to encrypt it
     public static InputStream of(Path folder, Optional<byte[]> key) throws IOException {
-        Process process = tar(folder, "-c", ".");
+        Process process = tar(folder, "-c", "--sparse", ".")
+                .redirectError(Redirect.DISCARD)
+                .start();
         InputStream whole = new FilterInputStream(process.getInputStream()) {
             @Override
             public int read() throws IOException {
@@ -68,24 +70,23 @@ public final class Archive {
         return encrypted(whole, key);
     }
 
-    /// Unpacks an archive into an empty directory.
+    /// Unpacks an archive into an empty directory, and syncs it. An [ArchiveChecksum] is verified.
     ///
-    /// @throws IOException also if it is truncated; the directory then has a part of it
+    /// @throws IOException also if it is truncated or damaged; the directory then has a part of it
     public static void into(Path folder, InputStream archive, Optional<byte[]> key) throws IOException {
-        Process process = tar(folder, "-x", "-p", "--block-number");
-        try {
-            try (OutputStream out = process.getOutputStream();
-                    InputStream in = key.isPresent() ? new DecryptingInput(archive, key.get()) : archive) {
-                in.transferTo(out);
-            }
-            // tar accepts an archive that is cut between two files, and tells only where it stopped.
-            String end = new String(process.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
-            check(process, folder);
-            if (!end.contains("Block of NULs")) {
-                throw new IOException("the archive is truncated: its end marker is missing");
-            }
+        Process process = tar(folder, "-x", "-p", "--block-number")
+                .redirectErrorStream(true)
+                .start();
+        try (InputStream in = key.isPresent() ? new DecryptingInput(archive, key.get()) : archive) {
+            Extraction.run(process, ArchiveChecksum.verified(in));
         } finally {
             kill(process);
+        }
+        try {
+            // Only a sync reports that the disk beneath a volume's sparse image is full.
+            Tool.run(List.of("sync", "-f", folder.toString()), new byte[0], new ProcessTimeout(Duration.ofHours(1)));
+        } catch (IOException e) {
+            throw new IOException("the node's disk is full or has failed (%s)".formatted(e.getMessage()), e);
         }
     }
 

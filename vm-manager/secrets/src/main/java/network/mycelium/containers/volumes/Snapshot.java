@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /// An archive of a file system at one moment, though programs write on. They wait meanwhile. What is in it is what a
 /// power cut would have left, which databases recover from.
@@ -37,9 +38,14 @@ final class Snapshot {
     /// @param target where the archive is to be; nothing stays there if it is not whole
     /// @throws TooLargeException if programs would wait for longer
     static void write(Path folder, Optional<byte[]> key, Path target, Duration longest) throws IOException {
+        write(folder, tar -> Archive.encrypted(tar, key), target, longest);
+    }
+
+    /// @param form turns the output of tar into what is stored
+    static void write(Path folder, UnaryOperator<InputStream> form, Path target, Duration longest) throws IOException {
         boolean done = false;
         try {
-            copy(folder, key, target, longest);
+            copy(folder, form, target, longest);
             done = true;
         } finally {
             if (!done) {
@@ -48,14 +54,15 @@ final class Snapshot {
         }
     }
 
-    private static void copy(Path folder, Optional<byte[]> key, Path target, Duration longest) throws IOException {
+    private static void copy(Path folder, UnaryOperator<InputStream> form, Path target, Duration longest)
+            throws IOException {
         String seconds = Double.toString(longest.toMillis() / 1000.0);
         List<String> command = new ArrayList<>(List.of("sh", "-c", SCRIPT, "sh", folder.toString(), seconds));
-        command.addAll(Archive.command(folder, "-c", "."));
+        command.addAll(Archive.command(folder, "-c", "--sparse", "."));
         Process process =
                 new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
         int code;
-        try (InputStream in = Archive.encrypted(process.getInputStream(), key);
+        try (InputStream in = form.apply(process.getInputStream());
                 OutputStream out = Files.newOutputStream(target)) {
             in.transferTo(out);
         } finally {

@@ -45,7 +45,7 @@ public final class VolumeStore {
     private static final long LEAST_BYTES = 16L << 20;
 
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("-yyyyMMdd-HHmmss");
-    private static final Pattern ASIDE = Pattern.compile("-\\d{8}-\\d{6}$");
+    private static final Pattern ASIDE = Pattern.compile("-\\d{8}-\\d{6}$|\\.imported$");
 
     private final Path folder;
     private long bytes;
@@ -163,6 +163,16 @@ public final class VolumeStore {
         remove(name);
     }
 
+    /// A file for the image of a volume that [#add] is to create. [#remove] deletes it.
+    public Path scratch(String name) throws IOException {
+        return Files.createDirectories(folder.resolve(name)).resolve(NEXT);
+    }
+
+    /// The size of a volume; 0 if there is none.
+    public long capacity(String name) {
+        return folder.resolve(name).resolve(IMAGE).toFile().length();
+    }
+
     /// Creates an empty volume of a given size.
     public synchronized void create(String name, boolean encrypted, long size) throws IOException {
         remove(name);
@@ -223,14 +233,13 @@ public final class VolumeStore {
     public synchronized void replace(String name, String by, Optional<String> aside) throws IOException {
         throwIfUsed(name);
         throwIfUsed(by);
-        if (aside.isPresent()) {
-            Files.move(folder.resolve(name), folder.resolve(aside.get()));
-        } else {
-            remove(name);
-        }
-        Files.move(folder.resolve(by), folder.resolve(name));
-        Tool.run(List.of("sync", folder.toString()));
+        new VolumeSwitch(this, folder).run(name, by, aside);
         changes.incrementAndGet();
+    }
+
+    /// Completes or drops what a crash interrupted. Call it before any volume is opened.
+    public synchronized void recover() {
+        new VolumeSwitch(this, folder).recover();
     }
 
     /// Renames a volume that nobody uses, so that the next [#open] creates an empty one.
@@ -253,7 +262,12 @@ public final class VolumeStore {
                 .orElseThrow();
     }
 
-    /// The name that a volume had before it was set aside; else the name itself.
+    /// The local volume with the data that waits to replace a replicated volume's.
+    public static String imported(String name) {
+        return name + ".imported";
+    }
+
+    /// The name that a volume had before it was set aside or [#imported]; else the name itself.
     public static String original(String name) {
         return ASIDE.matcher(name).replaceFirst("");
     }
@@ -295,7 +309,7 @@ public final class VolumeStore {
         }
     }
 
-    /// Writes an unencrypted [Archive] of a volume as it is at one moment, or the raw image of a disk.
+    /// Writes an unencrypted [Archive] of a volume at one moment, with its checksum, or the raw image of a disk.
     ///
     /// @param key of a volume that is encrypted
     /// @throws TooLargeException if a container uses it, and would wait for longer than ten seconds
@@ -311,7 +325,7 @@ public final class VolumeStore {
         Duration longest = isUsed(name) ? Snapshot.LONGEST : Duration.ofDays(1);
         Path data = open(name, key);
         try {
-            Snapshot.write(data, Optional.empty(), target, longest);
+            Snapshot.write(data, ArchiveChecksum::added, target, longest);
         } finally {
             close(name);
         }
@@ -361,13 +375,9 @@ public final class VolumeStore {
     public synchronized void remove(String name) throws IOException {
         throwIfUsed(name);
         Path volume = folder.resolve(name);
-        Files.deleteIfExists(volume.resolve(IMAGE));
-        Files.deleteIfExists(volume.resolve(NEXT));
-        Files.deleteIfExists(volume.resolve(SNAPSHOT));
-        Files.deleteIfExists(volume.resolve(KEY));
-        Files.deleteIfExists(volume.resolve(MOUNTED));
-        Files.deleteIfExists(volume.resolve(CACHE));
-        Files.deleteIfExists(volume.resolve(RAW));
+        for (String file : List.of(IMAGE, NEXT, SNAPSHOT, KEY, MOUNTED, CACHE, RAW)) {
+            Files.deleteIfExists(volume.resolve(file));
+        }
         Files.deleteIfExists(volume);
         changes.incrementAndGet();
     }

@@ -14,6 +14,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import network.mycelium.containers.secrets.Tool;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,6 +93,64 @@ class ArchiveTest {
             assertThat(target.resolve("link")).isSymbolicLink();
         }
         assertThat(refused).isBetween(10, archive.length / 512);
+    }
+
+    private byte[] exported() throws IOException {
+        return ArchiveChecksum.added(new ByteArrayInputStream(archive(Optional.empty())))
+                .readAllBytes();
+    }
+
+    private Path unpack(byte[] archive) throws IOException {
+        Path target = Files.createTempDirectory(to, "");
+        Archive.into(target, new ByteArrayInputStream(archive), Optional.empty());
+        return target;
+    }
+
+    @Test
+    void tar_reads_an_archive_with_a_checksum_as_it_reads_one_without() throws IOException {
+        String plain = Files.write(temp.resolve("plain.tar"), archive(Optional.empty()))
+                .toString();
+        String checked = Files.write(temp.resolve("checked.tar"), exported()).toString();
+        for (String options : List.of("-tvf", "-itvf")) {
+            assertThat(Tool.run(List.of("tar", options, checked))).isEqualTo(Tool.run(List.of("tar", options, plain)));
+        }
+        assertThat(unpack(exported()).resolve("inner/large")).hasSameBinaryContentAs(from.resolve("inner/large"));
+    }
+
+    @Test
+    void an_archive_with_a_checksum_is_refused_if_any_block_is_changed_or_lost() throws IOException {
+        Files.write(from.resolve("inner/large"), new byte[1024]);
+        byte[] archive = exported();
+        for (int at = 0; at < archive.length; at += 512) {
+            byte[] changed = archive.clone();
+            changed[at + random.nextInt(30)] ^= 1;
+            byte[] cut = Arrays.copyOf(archive, at);
+            assertThatThrownBy(() -> unpack(changed), "changed at %d", at).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> unpack(cut), "cut at %d", at).isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void archives_of_other_tools_are_read_unless_a_zeroed_header_hides_files() throws IOException {
+        for (String format : List.of("gnu", "ustar", "pax", "v7")) {
+            Path file = temp.resolve(format + ".tar");
+            Tool.run(List.of("tar", "-H", format, "-C", from.toString(), "-cf", file.toString(), "text", "inner"));
+            byte[] archive = Files.readAllBytes(file);
+            byte[] padded = Arrays.copyOf(archive, archive.length + (1 << 20));
+            assertThat(unpack(padded).resolve("inner/large")).hasSize(300_000);
+
+            int second = format.equals("pax") ? 2048 : 1024;
+            Arrays.fill(archive, second, second + 512, (byte) 0);
+            assertThatThrownBy(() -> unpack(archive)).hasMessageContaining("data follows an end marker");
+        }
+    }
+
+    @Test
+    void a_sparse_file_takes_no_more_space_in_an_archive() throws IOException {
+        Tool.run(List.of("truncate", "-s", "20G", from.resolve("text").toString()));
+        byte[] archive = exported();
+        assertThat(archive.length).isLessThan(1 << 20);
+        assertThat(unpack(archive).resolve("text")).hasSize(20L << 30);
     }
 
     @Test

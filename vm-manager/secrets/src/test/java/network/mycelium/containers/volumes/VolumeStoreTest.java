@@ -47,6 +47,25 @@ class VolumeStoreTest {
         store = new VolumeStore(temp, BYTES);
     }
 
+    /// The directories as each step of a replacement leaves them.
+    @Test
+    void after_a_crash_in_a_replacement_the_name_has_the_old_or_the_new_volume() throws IOException {
+        record Crash(String old, String next, String expected, int volumes) {}
+        for (Crash crash : List.of(
+                new Crash("db", "db~import", "old", 1),
+                new Crash("db", "db~ready", "old", 2),
+                new Crash("db-20260101-000000", "db~ready", "new", 2),
+                new Crash("db-20260101-000000", "db", "new", 2))) {
+            Path home = Files.createTempDirectory(temp, "");
+            Files.writeString(Files.createDirectory(home.resolve(crash.old)).resolve("image"), "old");
+            Files.writeString(Files.createDirectory(home.resolve(crash.next)).resolve("image"), "new");
+            var restarted = new VolumeStore(home, BYTES);
+            restarted.recover();
+            assertThat(home.resolve("db/image")).as("%s", crash).hasContent(crash.expected);
+            assertThat(restarted.names()).hasSize(crash.volumes);
+        }
+    }
+
     @AfterEach
     void unmount() throws IOException {
         if (store != null) {

@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,9 +25,7 @@ import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.Confirmation;
@@ -114,6 +113,19 @@ record ReplicatedCommands(
         String peer = member.peer().toString();
         Mirroring mirroring = declared(name).mirroring().orElseThrow();
         VolumeRecord record = copies.record(text);
+        Optional<Located> imported = states.copies().stream()
+                .filter(one -> one.peer().equals(peer) && one.copy().name().equals(VolumeStore.imported(text)))
+                .findFirst();
+        // Scripts run this after an import, which on an operator's node has switched by itself.
+        boolean isDone = record.forced() > 0
+                && record.inSync().contains(peer)
+                && List.of("", peer).contains(record.writer())
+                && !copies.isWanted(name);
+        if (imported.isPresent()) {
+            return switchTo(name, imported.get(), record, yes);
+        } else if (isDone) {
+            return "%s will continue from the copy on %s.".formatted(name, member.name());
+        }
         Located chosen = Stream.concat(located(text), states.copies().stream())
                 .filter(one -> one.peer().equals(peer) && one.copy().name().equals(text))
                 .findFirst()
@@ -155,6 +167,16 @@ record ReplicatedCommands(
         return "%s will %s".formatted(name, plan);
     }
 
+    private String switchTo(VolumeName name, Located imported, VolumeRecord record, boolean yes)
+            throws IOException, CommandException {
+        String plan = "continue from the data that was imported on %s at %s. Each node retains its old copy."
+                .formatted(imported.node(), imported.copy().modified().truncatedTo(ChronoUnit.SECONDS));
+        Confirmation.requireYes(yes, "%s would %s".formatted(name, plan));
+        long bytes = imported.copy().capacity();
+        copies.replace(name.toString(), record, record.force(imported.peer(), bytes, System.currentTimeMillis()));
+        return "%s will %s".formatted(name, plan);
+    }
+
     String remove(VolumeName name, boolean yes) throws IOException, CommandException {
         requireOperator();
         if (copies.isWanted(name)) {
@@ -178,11 +200,11 @@ record ReplicatedCommands(
                                 .formatted(name)));
     }
 
-    private interface SnapshotUse<T> {
+    interface SnapshotUse<T> {
         T of(String stored, boolean encrypted) throws IOException;
     }
 
-    private <T> T withSnapshot(VolumeName name, SnapshotUse<T> use) throws IOException, InterruptedException {
+    <T> T withSnapshot(VolumeName name, SnapshotUse<T> use) throws IOException, InterruptedException {
         String text = name.toString();
         if (!copies.has(text)) {
             throw new IllegalArgumentException(
@@ -237,58 +259,5 @@ record ReplicatedCommands(
             archives.export(name, stored, encrypted, file);
             return file;
         });
-    }
-
-    private ContentStore contents() throws IOException {
-        return volumes.contents()
-                .orElseThrow(() -> new IOException(
-                        "Snapshots require the component ipfs on this node. Run `component load ipfs`."));
-    }
-
-    private static void refuseVmDisk(VolumeName name) {
-        if (name.source().startsWith(Volume.VM)) {
-            throw new IllegalArgumentException(
-                    "%s is the disk of a VM. Back it up with `volume export`, and deploy that file with --vm."
-                            .formatted(name));
-        }
-    }
-
-    String snapshot(VolumeName name) throws IOException, InterruptedException {
-        refuseVmDisk(name);
-        ContentStore contents = contents();
-        return withSnapshot(name, (stored, encrypted) -> archives.save(name, stored, encrypted, contents))
-                .toString();
-    }
-
-    String restore(VolumeName name, String cid) throws IOException {
-        String path = "/ipfs/" + Cid.parse(cid);
-        ContentStore contents = contents();
-        return load(
-                name,
-                new VolumeArchives.Source(
-                        () -> contents.open(path), true, cid, "a snapshot of this volume that fits into it"));
-    }
-
-    /// The data becomes a local volume, which [#force] turns into the first copy.
-    String load(VolumeName name, VolumeArchives.Source source) throws IOException {
-        refuseVmDisk(name);
-        Volume volume = declared(name);
-        String text = name.toString();
-        if (copies.record(text).exists()
-                || copies.has(text)
-                || volumes.store().names().contains(text)) {
-            throw new IllegalArgumentException(
-                    "The volume %s exists. Delete it with `volume remove` first, or use another source."
-                            .formatted(name));
-        }
-        archives.load(
-                name,
-                volume.encrypted(),
-                Optional.empty(),
-                source,
-                volume.mirroring().orElseThrow().bytes(),
-                true);
-        return "Imported %s. `volume force %1$s %s` makes it the first copy."
-                .formatted(name, identity.member(self).map(Member::name).orElse(self.toString()));
     }
 }

@@ -24,9 +24,10 @@ import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.component.state.InstanceStates.Role;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.restore.VolumeImports;
+import network.mycelium.containers.provider.volume.ArchiveSource;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.VolumeArchives;
 import network.mycelium.containers.provider.volume.VolumeName;
@@ -56,9 +57,10 @@ import org.osgi.service.component.annotations.Reference;
 /// `volume:` lists the volumes of all nodes, and manages those of this one.
 @Component(service = {CommandGroup.class, VolumeCommands.class})
 public final class VolumeCommands implements CommandGroup {
-    private static final String YES = "--yes";
-    private static final String YES_HELP = "Apply the change. Without it, the command only shows what would happen";
-    private static final String VOLUME_HELP = "The volume, as DEPLOYMENT_SOURCE";
+    static final String YES = "--yes";
+    static final String YES_HELP = "Apply the change. Without it, the command only shows what would happen";
+    static final String VOLUME_HELP = "The volume, as DEPLOYMENT_SOURCE";
+    static final String REPLACE_HELP = "Replace existing data, which is retained under another name";
     /// How long a change takes at most to appear in the list.
     private static final Duration LISTED = Duration.ofSeconds(5);
 
@@ -69,7 +71,8 @@ public final class VolumeCommands implements CommandGroup {
     private final InstanceStates states;
     private final Director director;
     private final Statements statements;
-    private final ReplicatedCommands replicated;
+    final ReplicatedCommands replicated;
+    private final VolumeImports imports;
     private final String self;
 
     @Activate
@@ -82,12 +85,14 @@ public final class VolumeCommands implements CommandGroup {
             @Reference SealedStatements sealed,
             @Reference ReplicatedCopies copies,
             @Reference NetworkIdentity identity,
+            @Reference VolumeImports imports,
             @Reference Host host) {
         this.pinned = pinned;
         this.store = volumes.store();
         this.use = new VolumeUse(store, pinned);
         this.archives = new VolumeArchives(store, sealed);
         this.replicated = new ReplicatedCommands(copies, volumes, archives, use, states, identity, host.id());
+        this.imports = imports;
         this.states = states;
         this.director = director;
         this.statements = statements;
@@ -130,22 +135,13 @@ public final class VolumeCommands implements CommandGroup {
                                 .argument("FILE", PATH, "The tar file to create")
                                 .example("db_data db.tar")
                                 .runs(a -> export(a.text("VOLUME"), a.file("FILE"))),
-                        Command.named("import", "Create a volume on this node from a tar file")
+                        Command.named("import", "Load a tar file or a disk image into a volume")
                                 .argument("VOLUME", VOLUME_HELP)
-                                .argument("FILE", PATH, "The tar file to read")
-                                .option(YES, "Replace an existing volume, which is retained under another name")
+                                .argument("FILE", PATH, "The tar file, or the raw image of a VM's replicated disk")
+                                .option(YES, REPLACE_HELP)
+                                .details("The volume changes only after the whole file is loaded and checked.")
                                 .example("db_data db.tar")
-                                .runs(a -> load(name(a.text("VOLUME")), a.file("FILE"), a.has(YES))),
-                        Command.named("snapshot", "Store a snapshot of a replicated volume in IPFS")
-                                .argument("VOLUME", VOLUME_HELP)
-                                .details("Run it on a node that has a copy. Writes continue meanwhile.")
-                                .example("db_data")
-                                .runs(a -> replicated.snapshot(name(a.text("VOLUME")))),
-                        Command.named("restore", "Create a volume on this node from a snapshot in IPFS")
-                                .argument("VOLUME", VOLUME_HELP)
-                                .argument("CID", "The snapshot")
-                                .example("db_data bafybeigdyrzt5sfp7udm7hu76uh7y26nf3efuylqabf3oclgtqy55fbzdi")
-                                .runs(a -> restore(name(a.text("VOLUME")), a.text("CID"))),
+                                .runs(a -> load(name(a.text("VOLUME")), ArchiveSource.of(a.file("FILE")), a.has(YES))),
                         Command.named("force", "Run a replicated volume from a copy that is not in sync")
                                 .argument("VOLUME", VOLUME_HELP)
                                 .argument("NODE", "The node that has the copy")
@@ -213,11 +209,11 @@ public final class VolumeCommands implements CommandGroup {
                 || deployment.flatMap(name::in).isPresent();
     }
 
-    private static Shown size(long bytes) {
+    static Shown size(long bytes) {
         return new Shown(Sizes.text(bytes), bytes);
     }
 
-    private static VolumeName name(String text) {
+    static VolumeName name(String text) {
         return VolumeName.parse(text)
                 .orElseThrow(() -> new UsageException(
                         "Invalid volume \"%s\": expected DEPLOYMENT_SOURCE, as db_data.".formatted(text)));
@@ -254,40 +250,15 @@ public final class VolumeCommands implements CommandGroup {
         return "Resized %s to %s.".formatted(name, Sizes.text(bytes));
     }
 
-    private String load(VolumeName name, Path file, boolean yes) throws Exception {
-        Optional<Volume> declared = pinned.deployed(name.instance()).flatMap(name::in);
-        if (declared.filter(one -> one.kind() == Volume.Kind.NETWORK).isPresent()) {
-            throw new IllegalArgumentException(name + " is a network volume. Only local volumes can be imported.");
-        }
-        if (declared.flatMap(Volume::mirroring).isPresent()) {
-            String told = replicated.load(name, VolumeArchives.Source.of(file));
-            awaitListed();
-            return told;
-        }
-        Optional<VolumeInfo> old = find(name.toString());
-        if (old.isPresent()) {
-            use.requireUnused(name.toString());
-            Confirmation.requireYes(
-                    yes,
-                    "The import would replace %s (%s), which would be kept under another name."
-                            .formatted(name, Sizes.text(old.get().bytes())));
-        }
-        boolean encrypted = declared.map(Volume::encrypted)
-                .orElse(old.filter(VolumeInfo::encrypted).isPresent());
-        Optional<String> aside = archives.load(name, encrypted, old, file);
-        awaitListed();
-        boolean isStale = role(name.toString()).filter(Role.STALE::equals).isPresent();
-        return "Imported %s.%s%s"
-                .formatted(
-                        name,
-                        aside.map(" The old data is in %s."::formatted).orElse(""),
-                        isStale ? " Another node has the current copy; `volume choose` switches to this one." : "");
+    private String load(VolumeName name, ArchiveSource source, boolean yes) throws Exception {
+        return loaded(name, imports.load(name, source, yes));
     }
 
-    private String restore(VolumeName name, String cid) throws IOException, InterruptedException {
-        String told = replicated.restore(name, cid);
+    /// Completes the message about a volume whose data was replaced.
+    String loaded(VolumeName name, String told) throws InterruptedException {
         awaitListed();
-        return told;
+        boolean isStale = role(name.toString()).filter(Role.STALE::equals).isPresent();
+        return told + (isStale ? " Another node has the current copy; `volume choose` switches to this one." : "");
     }
 
     private Optional<Role> role(String name) {

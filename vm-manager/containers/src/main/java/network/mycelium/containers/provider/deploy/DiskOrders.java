@@ -23,6 +23,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.DiskOrder;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.machines.disk.DiskExport;
+import network.mycelium.containers.machines.qemu.image.DiskFile;
 import network.mycelium.containers.provider.deploy.MachineChanges.Change;
 import network.mycelium.containers.provider.deploy.SnapshotOrders.Asking;
 import network.mycelium.containers.provider.machine.StoredDisk;
@@ -195,6 +196,7 @@ public record DiskOrders(MachineChanges changes, Asking asking, Signing signing,
         }
         try {
             long bytes = transfer(disk, instance, dataDisk.isEmpty() ? chosen : chosen + "/" + dataDisk, file);
+            DiskFile.writeChecksum(file);
             return new Shown(
                     "Exported disk %s of %s to %s: a raw image of %d MiB."
                             .formatted(chosen, instance, file, bytes >> 20),

@@ -223,13 +223,24 @@ final class CopyStore {
         if (open.containsKey(name)) {
             return;
         }
+        String adopted = name;
+        if (awaitsImport(name, record, self)) {
+            adopted = VolumeStore.imported(name);
+            if (find(name).filter(one -> one.state().complete()).isPresent()) {
+                setAside(name);
+            }
+            delete(name);
+            if (hasLocalVolume(name)) {
+                local.setAside(name);
+            }
+        }
         Optional<CopyState> state = find(name).map(Stored::state);
         if (state.isEmpty()) {
             boolean isChosen = record.writer().isEmpty() && record.inSync().contains(self);
-            if (isChosen && hasLocalVolume(name) && !local.isUsed(name)) {
+            if (isChosen && hasLocalVolume(adopted) && !local.isUsed(adopted)) {
                 // With a version, it is not taken for the rest of a failed creation.
                 begin(name, new CopyState(record.version(), "", 0, true));
-                local.take(name, image(name));
+                local.take(adopted, image(name));
             }
         } else if (state.get().version() < record.version() && !record.members().contains(self)) {
             if (record.exists() && !isServed) {
@@ -242,6 +253,16 @@ final class CopyStore {
                 LOG.log(Level.INFO, "Deleted this node''s copy of {0}, which is no longer needed", name);
             }
         }
+    }
+
+    /// Whether an operator chose this node for its imported data, which is not its copy yet.
+    boolean awaitsImport(String name, VolumeRecord record, String self) throws IOException {
+        return record.writer().isEmpty()
+                && record.inSync().contains(self)
+                && hasLocalVolume(VolumeStore.imported(name))
+                && find(name)
+                        .filter(one -> one.state().version() >= record.forced())
+                        .isEmpty();
     }
 
     private void setAside(String name) throws IOException {

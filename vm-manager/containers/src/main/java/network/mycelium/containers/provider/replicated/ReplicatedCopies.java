@@ -285,6 +285,11 @@ public final class ReplicatedCopies implements StateHolder {
         return nodes.declared(name);
     }
 
+    /// Whether a node is an operator's, or one that the volume's deployment selects.
+    public boolean mayWrite(VolumeName name, String peer) {
+        return nodes.isOperator(peer) || nodes.selects(name, peer);
+    }
+
     /// Whether a replica that should run mounts it.
     public boolean isWanted(VolumeName name) {
         return declared(name).isPresent()

@@ -43,6 +43,9 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
             requireNoData(name, record);
         } else {
             copies.follow(Map.of(name, record));
+            if (copies.store.awaitsImport(name, record, self)) {
+                throw waits("waits until the imported data has replaced this node's copy of " + name);
+            }
             requireCopy(name, record, volume);
         }
         CopyStore.Lease lease;

@@ -9,6 +9,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.SealedStatements.Readers;
@@ -61,6 +62,13 @@ public final class VolumeKeys {
             return Optional.empty();
         }
         return Optional.of(key(deployment.instance(), volume.source(), sealed));
+    }
+
+    /// The same for a volume by its name, also a retained one.
+    static Optional<byte[]> key(VolumeName name, boolean encrypted, SealedStatements sealed) throws IOException {
+        return encrypted
+                ? Optional.of(key(name.instance(), VolumeStore.original(name.source()), sealed))
+                : Optional.empty();
     }
 
     /// The key of an encrypted volume, which outlives its deployment.

@@ -29,6 +29,11 @@ public record VolumeName(String instance, String source) {
         return instance.equals(Volume.sharedOwner(namespace)) ? Optional.of(namespace) : Optional.empty();
     }
 
+    /// Whether it is a replicated disk of a VM, or was one.
+    public boolean isVmDisk() {
+        return source.startsWith(Volume.VM);
+    }
+
     /// The key of its deployment's directive.
     public String key() {
         return Directed.COMPONENT + "/" + instance;

@@ -130,6 +130,7 @@ public final class Volumes {
         this.trial = home.resolve("work/volume-trial");
         this.permitted = home.resolve("config/container-paths");
         this.store = new VolumeStore(home.resolve("state/containers/volumes"), bytes);
+        store.recover();
         this.folders = new ContentFolders(home.resolve("state/containers/content"));
         this.sealed = sealed;
     }

@@ -118,6 +118,7 @@ final class VolumeCluster implements AutoCloseable {
     final List<Node> nodes = new CopyOnWriteArrayList<>();
     final Sealed sealed = new Sealed();
     volatile boolean isDeployed = true;
+    volatile int replicas = 1;
     private final MemoryNetwork network = new MemoryNetwork(
             1, new MemoryNetwork.Conditions(Duration.ZERO, Duration.ZERO, 0, 4_000_000_000L, Duration.ofSeconds(2)));
     private final Map<String, KeyValue> keys = new HashMap<>();
@@ -174,7 +175,7 @@ final class VolumeCluster implements AutoCloseable {
                         "containers",
                         "",
                         new Directive.Selector(List.of(), STORAGE),
-                        1,
+                        replicas,
                         0,
                         Optional.empty(),
                         Instant.MAX,

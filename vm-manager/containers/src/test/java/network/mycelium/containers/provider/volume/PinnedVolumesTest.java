@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import network.mycelium.component.Director;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.StateBinding;
@@ -21,7 +20,6 @@ import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Sealed;
-import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,11 +85,12 @@ class PinnedVolumesTest {
         Path file = temp.resolve("old.tar");
         archives.export(VolumeName.parse(pinned.copies().getLast().name()).orElseThrow(), false, file);
         var name = new VolumeName("db", "data");
-        Optional<VolumeInfo> present = Optional.of(volumes.store().describe().getFirst());
+        var loader = new ArchiveLoader(volumes.store(), sealed);
         Path junk = Files.writeString(temp.resolve("junk"), "not an archive");
-        assertThatThrownBy(() -> archives.load(name, false, present, junk)).hasMessageContaining("was not imported");
+        assertThatThrownBy(() -> loader.load(name, false, ArchiveSource.of(junk)))
+                .hasMessageContaining("was not imported");
         assertThat(write("new")).containsExactly("new");
-        assertThat(archives.load(name, false, present, file)).isPresent();
+        assertThat(loader.load(name, false, ArchiveSource.of(file))).isPresent();
         assertThat(write("more")).containsExactly("old");
         assertThat(pinned.copies()).hasSize(3);
     }

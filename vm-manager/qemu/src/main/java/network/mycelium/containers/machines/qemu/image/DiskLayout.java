@@ -25,7 +25,8 @@ public final class DiskLayout {
     /// @return the SHA-256 of the layer
     /// @throws IOException if no VM may boot from the file
     public static String write(Path disk, String architecture, Path layout, long largest) throws IOException {
-        Format.of(disk, disk.toString(), largest);
+        DiskFile.requireComplete(disk, disk.toString(), Format.of(disk, disk.toString(), largest));
+        DiskFile.verifyChecksum(disk);
         Path blobs = Files.createDirectories(layout.resolve("blobs/sha256"));
         Path tar = blobs.resolve("layer");
         String layer = archive(disk, tar);

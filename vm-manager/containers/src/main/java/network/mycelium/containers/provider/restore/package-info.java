@@ -1,0 +1,2 @@
+/// Snapshots of volumes, and restores of every kind of volume.
+package network.mycelium.containers.provider.restore;
