@@ -57,6 +57,7 @@ final class FuseMount {
                 new IpfsFileSystem(content, links, builder.errno(), (int) Files.getAttribute(self, "unix:uid"), (int)
                         Files.getAttribute(self, "unix:gid"));
         Fuse fuse = build(builder, files, library, scratch);
+        RawNames.install(fuse);
         try {
             fuse.mount("mycelium", directory, "-o", OPTIONS + (allowOther ? ",allow_other" : ""));
             return new FuseMount(directory, files, fuse);

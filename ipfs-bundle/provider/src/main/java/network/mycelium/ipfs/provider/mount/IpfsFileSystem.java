@@ -1,7 +1,5 @@
 package network.mycelium.ipfs.provider.mount;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -16,6 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.ipfs.content.ContentPath;
 import network.mycelium.ipfs.content.NotThereException;
+import network.mycelium.ipfs.core.ipld.NameBytes;
 import network.mycelium.ipfs.core.unixfs.UnixFs.Type;
 import network.mycelium.libp2p.multiformats.Cid;
 import org.cryptomator.jfuse.api.DirFiller;
@@ -25,6 +24,7 @@ import org.cryptomator.jfuse.api.FuseConfig;
 import org.cryptomator.jfuse.api.FuseConnInfo;
 import org.cryptomator.jfuse.api.FuseOperations;
 import org.cryptomator.jfuse.api.Stat;
+import org.cryptomator.jfuse.api.Statvfs;
 
 /// The FUSE operations of a mount. libfuse calls them on its own threads.
 ///
@@ -36,6 +36,9 @@ final class IpfsFileSystem implements FuseOperations {
     private static final String IPFS = "/ipfs/";
     private static final String IPNS = "/ipns/";
     private static final String MFS = "/mfs";
+    private static final int BLOCK_BYTES = 4_096;
+    /// Not setuid and setgid: `cp -a` as root would give them to a stranger's program.
+    private static final int SHOWN_MODE = 01777;
 
     /// What the symlinks point to.
     interface Links {
@@ -86,13 +89,15 @@ final class IpfsFileSystem implements FuseOperations {
                 Operation.READLINK,
                 Operation.OPEN,
                 Operation.READ,
-                Operation.READ_DIR);
+                Operation.READ_DIR,
+                Operation.STATFS);
     }
 
     @Override
     public void init(FuseConnInfo connection, FuseConfig config) {
         // Reads of a file then arrive in order.
         connection.setWant(connection.want() & ~FuseConnInfo.FUSE_CAP_ASYNC_READ);
+        StatFields.useInodes(config);
         hasNoOpen = (connection.capable() & FuseConnInfo.FUSE_CAP_NO_OPEN_SUPPORT) != 0;
     }
 
@@ -112,8 +117,10 @@ final class IpfsFileSystem implements FuseOperations {
     }
 
     @Override
-    public int getattr(String path, Stat stat, FileInfo file) {
+    public int getattr(String given, Stat stat, FileInfo file) {
+        String path = RawNames.decode(given);
         return serve(path, () -> {
+            StatFields.setInode(stat, path);
             stat.setUid(owner);
             stat.setGid(group);
             stat.setNLink((short) 1);
@@ -124,7 +131,7 @@ final class IpfsFileSystem implements FuseOperations {
                 describe(path.substring(IPFS.length()), stat);
             } else {
                 stat.setMode(Stat.S_IFLNK | 0777);
-                stat.setSize(target(path).getBytes(UTF_8).length);
+                stat.setSize(NameBytes.encode(target(path)).length);
             }
             return 0;
         });
@@ -134,13 +141,13 @@ final class IpfsFileSystem implements FuseOperations {
         var entry = content.stat(path);
         if (entry.type() == Type.SYMLINK) {
             stat.setMode(Stat.S_IFLNK | 0777);
-            stat.setSize(content.target(path).getBytes(UTF_8).length);
+            stat.setSize(NameBytes.encode(content.target(path)).length);
         } else if (entry.isDirectory()) {
-            stat.setMode(Stat.S_IFDIR | (entry.mode().orElse(0555) & 0555));
+            stat.setMode(Stat.S_IFDIR | (entry.mode().orElse(0755) & SHOWN_MODE));
         } else {
-            stat.setMode(Stat.S_IFREG | (entry.mode().orElse(0444) & 0555));
+            stat.setMode(Stat.S_IFREG | (entry.mode().orElse(0644) & SHOWN_MODE));
             stat.setSize(entry.size());
-            StatBlocks.set(stat);
+            StatFields.setBlocks(stat);
         }
         Instant seen = times.of(path, entry.cid());
         setTimes(
@@ -177,7 +184,11 @@ final class IpfsFileSystem implements FuseOperations {
     @Override
     public int readlink(String path, ByteBuffer buffer, long length) {
         return serve(path, () -> {
-            byte[] target = target(path).getBytes(UTF_8);
+            String text = target(RawNames.decode(path));
+            if (text.indexOf(0) >= 0) {
+                throw new IOException("the link's target has a zero byte");
+            }
+            byte[] target = NameBytes.encode(text);
             if (target.length >= length) {
                 return -errno.enametoolong();
             }
@@ -194,7 +205,7 @@ final class IpfsFileSystem implements FuseOperations {
     @Override
     public int read(String path, ByteBuffer buffer, long count, long offset, FileInfo file) {
         return serve(path, () -> {
-            byte[] bytes = content.read(path.substring(IPFS.length()), offset, (int) count);
+            byte[] bytes = content.read(RawNames.decode(path).substring(IPFS.length()), offset, (int) count);
             buffer.put(bytes);
             bytesRead.addAndGet(bytes.length);
             return bytes.length;
@@ -202,21 +213,31 @@ final class IpfsFileSystem implements FuseOperations {
     }
 
     @Override
-    public int readdir(String path, DirFiller filler, long offset, FileInfo file, int flags) {
+    public int readdir(String given, DirFiller filler, long offset, FileInfo file, int flags) {
+        String path = RawNames.decode(given);
         return serve(path, () -> {
-            List<String> names = switch (path) {
+            List<String> entries = switch (path) {
                 case "/" -> List.of("ipfs", "ipns", "mfs");
                 case "/ipfs" -> List.of();
                 case "/ipns" -> links.names();
                 default -> content.list(path.substring(IPFS.length()));
             };
-            filler.fill(".");
-            filler.fill("..");
-            for (String name : names) {
-                filler.fill(name);
+            RawNames.fill(filler, ".", path);
+            RawNames.fill(filler, "..", path.substring(0, Math.max(1, path.lastIndexOf('/'))));
+            for (String name : entries) {
+                RawNames.fill(filler, RawNames.listed(name), (path.equals("/") ? "" : path) + "/" + name);
             }
             return 0;
         });
+    }
+
+    /// It has no blocks, as procfs: its content has no total size, and `df` would show it as full.
+    @Override
+    public int statfs(String path, Statvfs facts) {
+        facts.setBsize(BLOCK_BYTES);
+        facts.setFrsize(BLOCK_BYTES);
+        facts.setNameMax(RawNames.MAX_BYTES);
+        return 0;
     }
 
     long bytesRead() {

@@ -1,7 +1,5 @@
 package network.mycelium.ipfs.provider.mount;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,14 +84,10 @@ final class MountedContent implements AutoCloseable {
                 .cid();
     }
 
-    /// The names in a directory, without those that no file can have.
+    /// The names in a directory, also those that no file can have.
     List<String> list(String path) throws IOException {
         try (Reading reading = content.read(timeout)) {
-            return reading.list(stat(path).cid()).stream()
-                    .map(Item::name)
-                    .filter(name -> name.matches("[^/\\x00\\p{Cs}]+") && !name.matches("\\.\\.?"))
-                    .filter(name -> name.getBytes(UTF_8).length <= 1_024)
-                    .toList();
+            return reading.list(stat(path).cid()).stream().map(Item::name).toList();
         }
     }
 

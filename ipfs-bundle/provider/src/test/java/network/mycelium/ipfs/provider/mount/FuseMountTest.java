@@ -15,10 +15,14 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import network.mycelium.ipfs.content.AddOptions;
+import network.mycelium.ipfs.core.ipld.DagPb;
 import network.mycelium.ipfs.provider.TestNode;
+import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.node.Fakes;
 import network.mycelium.simulation.host.MemoryNetwork;
 import org.junit.jupiter.api.Test;
@@ -73,6 +77,87 @@ class FuseMountTest {
                 mount.unmount();
             }
         }
+    }
+
+    private interface Check {
+        void run(Path root) throws Exception;
+    }
+
+    private interface Source {
+        Cid add(TestNode node) throws Exception;
+    }
+
+    private void mounted(Source source, Check check) throws Exception {
+        assumeTrue(Files.isWritable(Path.of("/dev/fuse")) && "root".equals(System.getProperty("user.name")), "no FUSE");
+        try (var network = new MemoryNetwork(1, MemoryNetwork.Conditions.LOCAL);
+                var node = new TestNode(network, Files.createTempDirectory(directory, "node"))) {
+            FuseMount mount = FuseMount.mount(
+                    Files.createTempDirectory(directory, "mount"),
+                    false,
+                    new MountedContent(node.ipfs.content(), Duration.ZERO),
+                    Fakes.of(IpfsFileSystem.Links.class, Map.of()),
+                    Files.createTempDirectory(Path.of("target"), "fuse").toAbsolutePath());
+            try {
+                check.run(mount.directory().resolve("ipfs/" + source.add(node)));
+            } finally {
+                mount.unmount();
+            }
+        }
+    }
+
+    @Test
+    void programs_that_copy_and_count_see_the_tree_that_was_added() throws Exception {
+        Path site = Files.createDirectory(directory.resolve("site"));
+        shell(site, """
+                latin=$(printf 'caf\\351'); mkdir "$latin" twin twin2 empty; chmod 1777 empty
+                echo a >"$latin/$latin"; echo b >"$(printf 'caf\\303\\251 \\360\\237\\215\\204')"; echo c >"$(printf 'a\\nb')"
+                ln -s "$latin/$latin" link; : >nothing; echo s >secret; chmod 600 secret
+                echo x >twin/run; chmod 755 twin/run; cp -a twin/run twin2/
+                find . ! -type l -exec touch -d '2020-02-03 04:05:06.789' {} +""");
+        String describe = "{ find . ! -type l -printf '%p %y %m %T@\\n'; find . ! -type d -printf '%p %s %l\\n';"
+                + " find . -type f -exec cksum {} +; } | LC_ALL=C sort | od -c";
+        String expected = shell(site, describe);
+        mounted(
+                node -> node.ipfs
+                        .content()
+                        .add(site, AddOptions.DEFAULT.withMetadata(true, true))
+                        .cid(),
+                root -> {
+                    assertThat(shell(root, describe)).isEqualTo(expected);
+                    for (String copy : List.of("cp -a . %s", "tar -H pax -cS . | tar -C %s -x", "rsync -a . %s")) {
+                        if (!shell(site, "command -v %s || :".formatted(copy.split(" ", 2)[0]))
+                                .isEmpty()) {
+                            Path target = Files.createTempDirectory(directory, "copy");
+                            shell(root, copy.formatted(target));
+                            assertThat(shell(target, describe)).as(copy).isEqualTo(expected);
+                        }
+                    }
+                    assertThat(shell(root, "du --inodes -s | cut -f 1"))
+                            .isEqualTo(shell(site, "du --inodes -s | cut -f 1"));
+                    // find takes the inode of an entry from the listing.
+                    assertThat(shell(root, "find . -inum $(stat -c %i secret)")).isEqualTo("./secret");
+                    assertThat(shell(root, "stat -f -c '%S %l' .")).isEqualTo("4096 1024");
+                });
+    }
+
+    @Test
+    void a_name_that_cannot_be_passed_fails_the_copy_of_that_entry_alone() throws Exception {
+        for (String name : List.of("a/b", "..", "x".repeat(2_000))) {
+            Path target = Files.createTempDirectory(directory, "copy");
+            mounted(node -> directoryWith(node, name), root -> {
+                assertThat(shell(root, "cp -a . %s 2>/dev/null; echo $?".formatted(target)))
+                        .isEqualTo("1");
+                assertThat(target.resolve("good")).hasContent("x");
+            });
+        }
+    }
+
+    /// As another program may write it.
+    private static Cid directoryWith(TestNode node, String name) throws Exception {
+        Cid file = node.ipfs.add(new ByteArrayInputStream(new byte[] {'x'}));
+        var links = List.of(DagPb.Link.of(file, name, 1), DagPb.Link.of(file, "good", 1));
+        byte[] block = new DagPb(links, Optional.of(new byte[] {8, 1})).encode();
+        return node.ipfs.holder("test").addBlock(Multicodec.DAG_PB, block);
     }
 
     /// The shell changes the directory, because this JVM must not wait for its own mount while it starts a process.
