@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.bitswap.Message;
@@ -23,6 +24,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -132,6 +134,34 @@ class FaultsTest {
                     assertThat(session.get(block.cid())).isEqualTo(block);
                 }
                 back.join();
+            }
+        }
+    }
+
+    @Test
+    void a_provider_that_cannot_be_reached_is_not_reported_as_absent() throws Exception {
+        try (var a = new TestPeer(temp, TestPeer.NONE);
+                var b = new TestPeer(temp, TestPeer.NONE)) {
+            Cid cid = a.add(TestPeer.random(random, 5_000)).cid();
+            var searches = new AtomicInteger();
+            var once = new ContentRouting() {
+                @Override
+                public void provide(Cid content) {}
+
+                @Override
+                public void findProviders(Cid content, BiConsumer<PeerId, List<Multiaddr>> found) throws IOException {
+                    if (searches.incrementAndGet() == 1) {
+                        found.accept(a.id(), List.of(Multiaddr.parse("/ip4/127.0.0.1/udp/1/quic-v1")));
+                        throw new IOException("the lookup timed out");
+                    }
+                }
+            };
+            try (var finder = new Finder(b.swarm, once, _ -> {})) {
+                Awaitility.await().atMost(Duration.ofSeconds(90)).untilAsserted(() -> {
+                    finder.find(cid);
+                    assertThat(searches).hasValueGreaterThan(2);
+                    assertThat(finder.story(cid.hash())).contains("1 provider is known", "quic-v1");
+                });
             }
         }
     }

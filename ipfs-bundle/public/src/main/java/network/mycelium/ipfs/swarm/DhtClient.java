@@ -152,9 +152,10 @@ final class DhtClient implements ContentRouting, AutoCloseable {
         try {
             List<PeerId> withoutAddress = new CopyOnWriteArrayList<>();
             providers(content, MAX_PROVIDERS, TIMEOUT, provider -> {
-                if (provider.isDialable()) {
+                // Also one that offers only QUIC: the failed dial tells the user why nothing arrives.
+                if (!provider.addresses().isEmpty()) {
                     found.accept(provider.id(), provider.addresses());
-                } else if (provider.addresses().isEmpty() && withoutAddress.size() < MAX_PEER_LOOKUPS) {
+                } else if (withoutAddress.size() < MAX_PEER_LOOKUPS) {
                     withoutAddress.add(provider.id());
                 }
             });

@@ -44,6 +44,16 @@ record Asked(HttpRequest request, RequestBlocks blocks, Route route, ContentPath
         return new Reading(source, () -> {}).resolve(new ContentPath(site.root(), all), way);
     }
 
+    /// Follows the request's path, and names the block of each of its segments in `X-Ipfs-Roots`.
+    ResolvedPath resolve(BlockSource source) throws IOException {
+        List<String> roots = new ArrayList<>();
+        ResolvedPath found = find(route.names(), source, block -> roots.add(block.toString()));
+        // A name's own path is not among them.
+        int skipped = Math.min(site.names().size(), roots.size() - 1);
+        request.set("X-Ipfs-Roots", String.join(",", roots.subList(skipped, roots.size())));
+        return found;
+    }
+
     /// What a file is called: by the parameter `filename`, else by the path.
     String name() {
         return request.query().text("filename").orElseGet(this::lastName);
@@ -142,6 +152,16 @@ record Asked(HttpRequest request, RequestBlocks blocks, Route route, ContentPath
         Optional<String> header = request.header("Range")
                 .filter(text -> request.header("If-Range").map(tag::equals).orElse(true));
         return header.isPresent() ? ByteRange.ofHeader(header.get(), size) : Optional.empty();
+    }
+
+    /// Sends bytes, or the range of them that the client wants, unless it has this version.
+    void send(String tag, String type, byte[] data) throws IOException {
+        if (!isKnown(tag)) {
+            Optional<ByteRange> part = range(tag, data.length);
+            ByteRange range = part.orElse(new ByteRange(0, data.length));
+            request.set("Content-Type", type);
+            begin(part, data.length).write(data, (int) range.from(), (int) range.length());
+        }
     }
 
     /// Begins an answer with all of `size` bytes, or with a range of them.

@@ -112,12 +112,6 @@ record BlockAnswer(Asked asked, ResolvedPath found) {
         String suffix = format == Format.RAW ? "bin" : format.label().replace("dag-", "");
         asked.request().set("X-Content-Type-Options", "nosniff");
         asked.disposition(!suffix.equals("json"), found.cid() + "." + suffix);
-        String tag = "\"%s.%s\"".formatted(found.cid(), format.label());
-        if (!asked.isKnown(tag)) {
-            Optional<ByteRange> part = asked.range(tag, data.length);
-            ByteRange range = part.orElse(new ByteRange(0, data.length));
-            asked.request().set("Content-Type", format.type());
-            asked.begin(part, data.length).write(data, (int) range.from(), (int) range.length());
-        }
+        asked.send("\"%s.%s\"".formatted(found.cid(), format.label()), format.type(), data);
     }
 }

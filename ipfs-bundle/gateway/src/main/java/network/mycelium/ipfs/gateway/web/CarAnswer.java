@@ -66,7 +66,7 @@ record CarAnswer(Asked asked) {
             way.add(cid);
             return source.get(cid);
         };
-        Cid end = asked.find(asked.route().names(), noting, block -> {}).cid();
+        Cid end = asked.resolve(noting).cid();
         way.remove(end);
         // A missing root has to be told before the answer begins.
         Block first = source.get(end);

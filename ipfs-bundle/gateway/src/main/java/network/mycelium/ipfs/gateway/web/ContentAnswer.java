@@ -38,9 +38,7 @@ final class ContentAnswer {
             case SYMLINK -> {
                 request.set("X-Content-Type-Options", "nosniff");
                 asked.offer(false, asked.name());
-                if (!asked.isKnown("\"%s\"".formatted(cid))) {
-                    request.answer(200, "inode/symlink", NameBytes.encode(reader.target(cid)));
-                }
+                asked.send("\"%s\"".formatted(cid), "inode/symlink", NameBytes.encode(reader.target(cid)));
             }
             default -> new FileAnswer(asked, reader).give(cid, cid, asked.name(), Optional.empty());
         }

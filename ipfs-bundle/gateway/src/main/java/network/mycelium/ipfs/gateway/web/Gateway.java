@@ -2,7 +2,6 @@ package network.mycelium.ipfs.gateway.web;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -159,10 +158,9 @@ public final class Gateway implements WebServer.Handler {
     }
 
     private void give(Asked asked, Optional<Wanted> wanted) throws IOException {
-        List<String> roots = new ArrayList<>();
         ResolvedPath found;
         try {
-            found = asked.find(asked.route().names(), asked.blocks(), block -> roots.add(block.toString()));
+            found = asked.resolve(asked.blocks());
         } catch (NotThereException e) {
             // Rules apply only where a site has its own origin, and never to a client that verifies blocks.
             boolean isForBrowser = wanted.isEmpty() || wanted.get().format() == Format.JSON;
@@ -171,9 +169,6 @@ public final class Gateway implements WebServer.Handler {
             }
             throw e;
         }
-        // One root for each segment of the request: a name's own path is not among them.
-        int skipped = Math.min(asked.site().names().size(), roots.size() - 1);
-        asked.request().set("X-Ipfs-Roots", String.join(",", roots.subList(skipped, roots.size())));
         Cid cid = found.cid();
         Optional<Wanted> chosen =
                 wanted.filter(one -> !one.isOptional() || one.format().fits(cid));

@@ -2,11 +2,15 @@ package network.mycelium.ipfs.gateway.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -28,6 +32,9 @@ final class MediaTypes {
     private static final Pattern JSON_TOKEN =
             Pattern.compile("\\s*+(?:[\\[\\]{}:,]|\"(?:[^\"\\\\\\n]++|\\\\.)*+(?:\"|\\\\?\\z)"
                     + "|-?[0-9][0-9.eE+-]*+|true|false|null|[a-z-]{1,4}\\z|\\z)");
+
+    /// The full table, which Kubo reads too.
+    private static final Path HOST_TABLE = Path.of("/etc/mime.types");
 
     private static final Map<String, String> BY_NAME = new HashMap<>();
 
@@ -78,6 +85,29 @@ final class MediaTypes {
         names("font/woff2", "woff2");
         names("font/ttf", "ttf");
         names("font/otf", "otf");
+        names("text/vtt; charset=utf-8", "vtt");
+        names("text/calendar; charset=utf-8", "ics");
+        names("text/vcard; charset=utf-8", "vcf");
+        names("text/tab-separated-values; charset=utf-8", "tsv");
+        names("application/dash+xml", "mpd");
+        names("application/geo+json", "geojson");
+        names("application/ld+json", "jsonld");
+        names("application/xslt+xml", "xsl xslt");
+        names("application/x-7z-compressed", "7z");
+        names("audio/aac", "aac");
+        names("image/apng", "apng");
+        names("image/heic", "heic");
+        names("image/jxl", "jxl");
+        names("model/gltf+json", "gltf");
+        names("model/gltf-binary", "glb");
+        names("video/mpeg", "mpeg mpg");
+        names("video/x-msvideo", "avi");
+        try {
+            parse(Files.readAllLines(HOST_TABLE, StandardCharsets.ISO_8859_1)).forEach(BY_NAME::putIfAbsent);
+        } catch (IOException e) {
+            System.getLogger(MediaTypes.class.getName())
+                    .log(System.Logger.Level.DEBUG, "Only the built-in media types are known: {0}", e.toString());
+        }
     }
 
     private record Magic(String type, int offset, byte[] bytes) {
@@ -108,6 +138,19 @@ final class MediaTypes {
         for (String ending : endings.split(" ")) {
             BY_NAME.put(ending, type);
         }
+    }
+
+    /// The types by ending, from lines `TYPE ENDING...`. Content is a better guide than the type [#UNKNOWN].
+    static Map<String, String> parse(List<String> lines) {
+        Map<String, String> types = new HashMap<>();
+        for (String line : lines) {
+            String[] words = line.replaceFirst("#.*", "").strip().split("\\s+");
+            if (words[0].matches("[\\w.+-]+/[\\w.+-]+") && !words[0].equals(UNKNOWN)) {
+                String type = words[0] + (words[0].startsWith("text/") ? "; charset=utf-8" : "");
+                Stream.of(words).skip(1).forEach(ending -> types.putIfAbsent(ending.toLowerCase(Locale.ROOT), type));
+            }
+        }
+        return types;
     }
 
     private static Magic magic(String type, int offset, String text) {

@@ -325,6 +325,30 @@ class GatewayTest {
     }
 
     @Test
+    void each_kind_of_response_names_its_roots_and_each_stored_body_has_ranges() throws Exception {
+        Entry link = DirectoryBuilder.symlink("target", Profile.V1_2025, content::put);
+        Entry file = content.file("WEBVTT");
+        Cid root = withAnyNames(Map.of("link", link, "a.vtt", file)).cid();
+        for (var entry : Map.of("link", link, "a.vtt", file).entrySet()) {
+            for (String query : List.of("", "?format=raw", "?format=car", "?format=tar")) {
+                String path = "/ipfs/%s/%s%s".formatted(root, entry.getKey(), query);
+                HttpResponse<byte[]> part = get(path, "Range", "bytes=1-2");
+                assertThat(header(part, "X-Ipfs-Roots"))
+                        .as(path)
+                        .isEqualTo(root + "," + entry.getValue().cid());
+                if (!query.endsWith("ar")) {
+                    assertThat(part.statusCode()).as(path).isEqualTo(206);
+                    assertThat(part.body())
+                            .containsExactly(get(path).body()[1], get(path).body()[2]);
+                }
+            }
+        }
+        assertThat(header(get("/ipfs/" + root + "/a.vtt"), "Content-Type")).startsWith("text/vtt");
+        assertThat(MediaTypes.parse(List.of("# a/b c", "", "text/a\tA b # c", "x/y", "application/octet-stream bin")))
+                .isEqualTo(Map.of("a", "text/a; charset=utf-8", "b", "text/a; charset=utf-8"));
+    }
+
+    @Test
     void a_folder_is_given_as_an_archive() throws Exception {
         Cid root = content.directory(Map.of("a", content.file("hello"))).cid();
         HttpResponse<byte[]> tar = get("/ipfs/" + root + "?format=tar");
