@@ -63,7 +63,7 @@ class ReplicatedVolumesPageIT {
                 .replace("birch", "node" + birch)
                 .replace("cedar", "node" + (3 - birch));
         List<ConsoleBlock> blocks = ConsoleBlock.of(PAGE, page.lines().toList());
-        assertThat(blocks).hasSize(8).allMatch(ConsoleBlock::isRun);
+        assertThat(blocks).hasSize(9).allMatch(ConsoleBlock::isRun);
         assertThat(pages.run(blocks.get(block))).isEmpty();
     }
 
@@ -121,6 +121,7 @@ class ReplicatedVolumesPageIT {
         awaitCopies("db", "current", "in-sync", "in-sync");
 
         run(4, birch);
+        run(5, birch);
         await().atMost(LONGEST).until(() -> Long.parseLong(in("db", "df -m /data | awk 'END { print $2 }'")) > 2_800);
         assertThat(network.container("deploy", "db", "--volume", "data:/data:replicated,size=1G")
                         .err())
@@ -131,9 +132,9 @@ class ReplicatedVolumesPageIT {
         assertThat(founder.send("volume", "force", "db_data", "node1", "--yes").err())
                 .contains("Nothing has to be forced");
 
-        run(5, birch);
         run(6, birch);
         run(7, birch);
+        run(8, birch);
         String[] restored = {"current", "in-sync", "in-sync", "retained", "retained", "retained"};
         awaitCopies("db", restored);
         assertThat(founder.send("ipfs", "pin", "ls").ok().out()).contains("snapshot db_data/before-update");

@@ -225,7 +225,6 @@ record ReplicatedCommands(
             if (!copies.isWanted(name)) {
                 volumeUse.awaitStop(text, () -> copies.isOpen(text));
             }
-            refuseStale(text);
             copies.snapshot(text, stored);
             return use.of(
                     stored, store.describe().stream().anyMatch(one -> one.name().equals(stored) && one.encrypted()));
@@ -235,22 +234,6 @@ record ReplicatedCommands(
             } finally {
                 SNAPSHOTTING.remove(text);
             }
-        }
-    }
-
-    /// If no copy is known to be in sync, an operator has to compare them, and so can export each.
-    private void refuseStale(String name) {
-        List<String> inSync =
-                copies.records().getOrDefault(name, VolumeRecord.NONE).inSync();
-        if (!inSync.isEmpty() && !inSync.contains(self.toString())) {
-            List<String> nodes = inSync.stream()
-                    .map(peer -> identity.member(PeerId.parse(peer))
-                            .map(Member::name)
-                            .orElse(peer))
-                    .toList();
-            throw new IllegalArgumentException(
-                    "This node's copy of %s is stale: it lacks writes. Run the command on %s. If that data is lost, `volume force` continues with this copy."
-                            .formatted(name, String.join(" or ", nodes)));
         }
     }
 

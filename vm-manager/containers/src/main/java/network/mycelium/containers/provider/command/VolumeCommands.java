@@ -26,6 +26,7 @@ import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.replicated.VolumeScrubs;
 import network.mycelium.containers.provider.restore.VolumeImports;
 import network.mycelium.containers.provider.volume.ArchiveSource;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
@@ -73,6 +74,7 @@ public final class VolumeCommands implements CommandGroup {
     private final Statements statements;
     final ReplicatedCommands replicated;
     private final VolumeImports imports;
+    private final VolumeScrubs scrubs;
     private final String self;
 
     @Activate
@@ -84,10 +86,12 @@ public final class VolumeCommands implements CommandGroup {
             @Reference Statements statements,
             @Reference SealedStatements sealed,
             @Reference ReplicatedCopies copies,
+            @Reference VolumeScrubs scrubs,
             @Reference NetworkIdentity identity,
             @Reference VolumeImports imports,
             @Reference Host host) {
         this.pinned = pinned;
+        this.scrubs = scrubs;
         this.store = volumes.store();
         this.use = new VolumeUse(store, pinned);
         this.archives = new VolumeArchives(store, sealed);
@@ -150,6 +154,11 @@ public final class VolumeCommands implements CommandGroup {
                                 .usesKey()
                                 .example("db_data birch --yes")
                                 .runs(a -> replicated.force(name(a.text("VOLUME")), a.text("NODE"), a.has(YES))),
+                        Command.named("scrub", "Verify this node's copy of a replicated volume, and repair it")
+                                .argument("VOLUME", VOLUME_HELP)
+                                .details("Writes continue meanwhile. Each node also does this in the background.")
+                                .example("db_data")
+                                .runs(a -> scrubs.scrub(name(a.text("VOLUME")).toString())),
                         removeCommand().runs(this::remove))
                 .topic("Volumes");
     }

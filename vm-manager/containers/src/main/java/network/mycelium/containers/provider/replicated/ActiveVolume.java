@@ -82,7 +82,7 @@ final class ActiveVolume implements AutoCloseable {
                 .toList();
     }
 
-    private static String state(VolumeWriter.Member member, boolean isReachable) {
+    static String state(VolumeWriter.Member member, boolean isReachable) {
         if (member.connected()) {
             return "is rebuilding, with %s left".formatted(Sizes.text(member.bytesLeft()));
         }

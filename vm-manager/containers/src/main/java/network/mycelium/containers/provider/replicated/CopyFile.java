@@ -3,6 +3,8 @@ package network.mycelium.containers.provider.replicated;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -11,16 +13,20 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.mirror.CopyState;
 import network.mycelium.containers.core.mirror.CopyStorage;
+import network.mycelium.containers.core.mirror.FlushHistory;
 import network.mycelium.containers.machines.disk.Extents;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.SteadyFile;
 
-/// A copy in a sparse file, with its state beside it. Thread-safe.
+/// A copy in a sparse file, with its state, history and checksums beside it. Thread-safe.
 final class CopyFile implements CopyStorage, Closeable {
+    private static final Logger LOG = System.getLogger(CopyFile.class.getName());
     static final int EXTENT = 1 << 20;
     static final String IMAGE = "image";
     static final String STATE = "state";
@@ -34,12 +40,25 @@ final class CopyFile implements CopyStorage, Closeable {
 
     private final SteadyFile image;
     private final Extents extents;
+    private final HistoryFile historyFile;
+    /// Guarded by this, as are the two sets and the snapshot.
+    private final ChecksumFile checksums;
+    /// Damaged extents that a rebuild waits for, and those that it may send because their repair has failed.
+    private final BitSet awaited = new BitSet();
+
+    private final BitSet released = new BitSet();
+    private final Runnable damaged;
+    private volatile FlushHistory history;
     private volatile long bytes;
     private volatile CopyState state;
-    /// Guarded by this; null while none is made.
-    private Snapshot snapshot;
+    /// The failure of a sync that was not the writer's; guarded by the history file.
+    private IOException unreported;
+    /// Null while none is made.
+    private CopySnapshot snapshot;
 
-    CopyFile(Path directory) throws IOException {
+    /// @param damaged is run when an extent requires a repair; it must not block
+    CopyFile(Path directory, Runnable damaged) throws IOException {
+        this.damaged = damaged;
         this.directory = directory;
         this.lock = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
@@ -50,7 +69,18 @@ final class CopyFile implements CopyStorage, Closeable {
             this.bytes = Files.size(directory.resolve(IMAGE));
             // A volume that was local may end within an extent.
             if (bytes % EXTENT != 0) {
-                grow(Math.ceilDiv(bytes, EXTENT) * EXTENT);
+                extend(Math.ceilDiv(bytes, EXTENT) * EXTENT);
+            }
+            Optional<FlushHistory> stored = HistoryFile.read(directory, state);
+            if (stored.isEmpty()) {
+                // An earlier release may have written the image.
+                AtomicFiles.delete(directory.resolve(ChecksumFile.NAME));
+            }
+            this.history = stored.orElse(FlushHistory.unknown(state.version()));
+            this.checksums = new ChecksumFile(directory, extents());
+            this.historyFile = new HistoryFile(directory);
+            if (stored.isEmpty()) {
+                historyFile.write(state, history);
             }
             this.image = SteadyFile.open(directory.resolve(IMAGE));
             this.extents = new Extents(directory.resolve(IMAGE));
@@ -89,9 +119,27 @@ final class CopyFile implements CopyStorage, Closeable {
     }
 
     @Override
-    public void state(CopyState next) throws IOException {
+    public FlushHistory history() {
+        return history;
+    }
+
+    @Override
+    public void state(CopyState next, FlushHistory nextHistory) throws IOException {
+        historyFile.write(next, nextHistory);
+        historyFile.sync();
+        history = nextHistory;
         writeState(directory, next);
         state = next;
+    }
+
+    @Override
+    public void advance(FlushHistory next) throws IOException {
+        historyFile.write(state, next);
+        history = next;
+    }
+
+    int extents() {
+        return (int) (bytes / EXTENT);
     }
 
     @Override
@@ -105,7 +153,12 @@ final class CopyFile implements CopyStorage, Closeable {
     }
 
     @Override
-    public void grow(long size) throws IOException {
+    public synchronized void grow(long size) throws IOException {
+        extend(size);
+        checksums.grow(extents());
+    }
+
+    private void extend(long size) throws IOException {
         try (var file = new RandomAccessFile(directory.resolve(IMAGE).toFile(), "rw")) {
             file.setLength(size);
             file.getFD().sync();
@@ -123,13 +176,13 @@ final class CopyFile implements CopyStorage, Closeable {
 
     @Override
     public synchronized void write(long offset, ByteBuffer from) throws IOException {
-        preserve(offset, from.remaining());
+        prepare(offset, from.remaining());
         image.write(from, offset);
     }
 
     @Override
     public synchronized void zero(long offset, long length) throws IOException {
-        preserve(offset, length);
+        prepare(offset, length);
         if (length > 0 && !extents.punch(offset, length)) {
             for (long at = offset; at < offset + length; at += ZEROS.capacity()) {
                 image.write(ZEROS.slice(0, (int) Math.min(ZEROS.capacity(), offset + length - at)), at);
@@ -144,11 +197,115 @@ final class CopyFile implements CopyStorage, Closeable {
 
     @Override
     public void sync() throws IOException {
+        // The kernel reports a failed write to one sync only, so a failure must also reach the next flush.
+        synchronized (historyFile) {
+            try {
+                IOException missed = unreported;
+                unreported = null;
+                historyFile.syncWith(image);
+                if (missed != null) {
+                    throw missed;
+                }
+            } catch (IOException e) {
+                extents.dropCache();
+                throw e;
+            }
+        }
+    }
+
+    /// Makes the next reads come from the disk.
+    void dropCache() throws IOException {
+        extents.dropCache();
+    }
+
+    /// The checksum of what an extent has now; [ChecksumFile#UNKNOWN] if the disk cannot read it.
+    synchronized int measure(int extent) {
+        byte[] content = new byte[EXTENT];
         try {
-            image.sync();
+            read((long) extent * EXTENT, ByteBuffer.wrap(content));
+            return ChecksumFile.of(content);
         } catch (IOException e) {
-            extents.dropCache();
-            throw e;
+            LOG.log(Level.WARNING, "MiB {0} of {1} is unreadable: {2}", extent, directory, e.getMessage());
+            return ChecksumFile.UNKNOWN;
+        }
+    }
+
+    /// The checksum that an extent should have; [ChecksumFile#UNKNOWN] if it was written since the last scrub.
+    synchronized int expected(int extent) {
+        return checksums.get(extent);
+    }
+
+    /// Records the checksum that an extent should have, and whether it has another.
+    synchronized void expect(int extent, int checksum, int actual) {
+        checksums.set(extent, checksum, actual != checksum || actual == ChecksumFile.UNKNOWN);
+    }
+
+    /// Marks an extent as damaged unless it has the expected checksum.
+    synchronized void verify(int extent, int actual) {
+        if (expected(extent) != ChecksumFile.UNKNOWN) {
+            expect(extent, expected(extent), actual);
+        }
+    }
+
+    @Override
+    public synchronized boolean isUsable(int extent, byte[] content) {
+        verify(extent, ChecksumFile.of(content));
+        if (!checksums.isDamaged(extent) || released.get(extent)) {
+            released.clear(extent);
+            return true;
+        }
+        if (!awaited.get(extent)) {
+            awaited.set(extent);
+            damaged.run();
+        }
+        return false;
+    }
+
+    synchronized List<Integer> damaged() {
+        return checksums.damaged();
+    }
+
+    /// Replaces a damaged extent if the content has its checksum.
+    synchronized boolean repair(int extent, byte[] content) throws IOException {
+        boolean fits =
+                checksums.isDamaged(extent) && content.length == EXTENT && ChecksumFile.of(content) == expected(extent);
+        if (fits) {
+            image.write(ByteBuffer.wrap(content), (long) extent * EXTENT);
+            expect(extent, expected(extent), expected(extent));
+            awaited.clear(extent);
+        }
+        return fits;
+    }
+
+    /// No other copy has an extent intact, so a rebuild that waits for it continues.
+    synchronized void release(int extent) {
+        released.set(extent, awaited.get(extent));
+        awaited.clear(extent);
+    }
+
+    synchronized ChecksumFile.Progress progress() {
+        return checksums.progress();
+    }
+
+    /// Saves the checksums. Writes pause meanwhile.
+    void save(ChecksumFile.Progress progress) throws IOException {
+        // Most of what is cached is written while writes continue.
+        syncAside();
+        synchronized (this) {
+            syncAside();
+            checksums.progress(progress);
+            checksums.save();
+        }
+    }
+
+    private void syncAside() throws IOException {
+        synchronized (historyFile) {
+            try {
+                sync();
+            } catch (IOException e) {
+                unreported = e;
+                throw e;
+            }
         }
     }
 
@@ -157,7 +314,7 @@ final class CopyFile implements CopyStorage, Closeable {
     /// @param target a new file
     void snapshot(Path target) throws IOException {
         try (var file = new RandomAccessFile(target.toFile(), "rw")) {
-            Snapshot own = beginSnapshot(file);
+            CopySnapshot own = beginSnapshot(file);
             try {
                 for (int extent = 0; extent < own.extents && own.failure == null; extent++) {
                     synchronized (this) {
@@ -175,52 +332,36 @@ final class CopyFile implements CopyStorage, Closeable {
         }
     }
 
-    private synchronized Snapshot beginSnapshot(RandomAccessFile file) throws IOException {
+    private synchronized CopySnapshot beginSnapshot(RandomAccessFile file) throws IOException {
         if (snapshot != null || !state.complete()) {
             throw new IOException(
                     snapshot != null ? "another snapshot is in progress" : "this node's copy is being rebuilt");
         }
-        file.setLength(bytes);
-        snapshot = new Snapshot(file);
+        snapshot = new CopySnapshot(this, file);
         return snapshot;
     }
 
-    private void preserve(long offset, long length) {
-        for (long at = offset / EXTENT * EXTENT; snapshot != null && at < offset + length; at += EXTENT) {
-            snapshot.save((int) (at / EXTENT));
+    /// Before a range is changed.
+    private void prepare(long offset, long length) throws IOException {
+        for (int extent = (int) (offset / EXTENT); (long) extent * EXTENT < offset + length; extent++) {
+            if (snapshot != null) {
+                snapshot.save(extent);
+            }
+            checksums.outdate(extent);
+            awaited.clear(extent);
         }
     }
 
-    /// Its failure does not fail the volume's writes.
-    private final class Snapshot {
-        private final RandomAccessFile file;
-        private final int extents = (int) (bytes / EXTENT);
-        private final BitSet saved = new BitSet();
-        private final byte[] buffer = new byte[EXTENT];
-        private volatile IOException failure;
-
-        Snapshot(RandomAccessFile file) {
-            this.file = file;
-        }
-
-        void save(int extent) {
-            long offset = (long) extent * EXTENT;
-            try {
-                if (failure == null && extent < extents && !saved.get(extent) && nextData(offset) < offset + EXTENT) {
-                    read(offset, ByteBuffer.wrap(buffer));
-                    file.seek(offset);
-                    file.write(buffer);
-                }
-                saved.set(extent);
-            } catch (IOException e) {
-                failure = e;
-            }
-        }
+    /// Call it when the image is synced, and nothing writes it any more.
+    synchronized void saveChecksums() throws IOException {
+        checksums.save();
     }
 
     @Override
     public void close() throws IOException {
         try (lock;
+                historyFile;
+                checksums;
                 extents) {
             image.close();
         }

@@ -32,8 +32,14 @@ final class CopyServer {
         CopyStore.Lease admit(Request.Open open) throws IOException;
     }
 
+    /// Responds to a query.
+    interface Responder {
+        Reply respond(Request.Query query, String peer) throws IOException;
+    }
+
     private final Stream stream;
     private final Admission admission;
+    private final Responder responder;
     private final InputStream in;
     private final ReentrantLock sending = new ReentrantLock();
     private final ControlLoop heartbeat = ControlLoop.adaptive("volume-heartbeat", BEAT, this::beat);
@@ -42,7 +48,8 @@ final class CopyServer {
     /// Whether a request has arrived since the last beat.
     private volatile boolean progressed;
 
-    CopyServer(Stream stream, Admission admission) {
+    CopyServer(Stream stream, Admission admission, Responder responder) {
+        this.responder = responder;
         this.stream = stream;
         this.admission = admission;
         this.in = new BufferedInputStream(stream.input(), 1 << 15);
@@ -57,7 +64,12 @@ final class CopyServer {
         heartbeat.start();
         try {
             stream.timeout(FIRST_REQUEST);
-            if (!(next() instanceof Request.Open first)) {
+            Request request = next();
+            if (request instanceof Request.Query query) {
+                send(responder.respond(query, stream.peer().toString()));
+                return;
+            }
+            if (!(request instanceof Request.Open first)) {
                 throw new IOException("expected a request that opens a volume");
             }
             try (CopyStore.Lease lease = admission.admit(first)) {
@@ -86,7 +98,7 @@ final class CopyServer {
             Optional<Reply> reply = session.apply(request);
             if (reply.isPresent()) {
                 send(reply.get());
-                if (reply.get() instanceof Reply.Rejected) {
+                if (reply.get() instanceof Reply.Rejected || reply.get() instanceof Reply.Newer) {
                     return;
                 }
             }

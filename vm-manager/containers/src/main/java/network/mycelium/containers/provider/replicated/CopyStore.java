@@ -8,17 +8,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.Copy;
 import network.mycelium.containers.core.mirror.CopyState;
+import network.mycelium.containers.core.mirror.FlushHistory;
+import network.mycelium.containers.core.mirror.Reply.Report;
+import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.volumes.VolumeImage;
 import network.mycelium.containers.volumes.VolumeStore;
@@ -28,14 +30,19 @@ import network.mycelium.files.SteadyFile;
 /// This node's copies of replicated volumes. Thread-safe.
 ///
 /// ```
-/// NAME/state    see CopyState; it is written first and deleted last
-/// NAME/image    ext4
-/// NAME/stamps   while the copy is closed
-/// NAME/mounted/ while this node is the writer
+/// NAME/state      see CopyState; it is written first and deleted last
+/// NAME/image      ext4
+/// NAME/history    see HistoryFile
+/// NAME/checksums  see ChecksumFile
+/// NAME/stamps     while the copy is closed
+/// NAME/mounted/   while this node is the writer
+/// ASIDE.diverged  see DivergedCopies
 /// ```
 final class CopyStore {
     private static final Logger LOG = System.getLogger(CopyStore.class.getName());
-    private static final String STAMPS = "stamps";
+    /// What describes an image, and goes with it.
+    private static final List<String> OF_IMAGE = List.of(OpenCopies.STAMPS, HistoryFile.NAME, ChecksumFile.NAME);
+
     private static final String SCRATCH = "scratch";
     private static final String MOUNTED = "mounted";
     private static final CopyState FIRST = new CopyState(0, "", 0, true);
@@ -43,10 +50,13 @@ final class CopyStore {
     /// @param used bytes of its files when it was last unmounted
     record Stored(String name, CopyState state, long bytes, long used, Instant modified) {}
 
-    private static final class Opened {
-        CopyFile file;
-        Copy copy;
-        int users;
+    /// Why a copy is open.
+    enum Purpose {
+        /// For a writer with a container, on any node.
+        MOUNT,
+        /// For a writer without one.
+        REBUILD,
+        READ
     }
 
     /// An open copy, which is neither deleted nor moved until this is closed.
@@ -54,31 +64,39 @@ final class CopyStore {
         final CopyFile file;
         final Copy copy;
         private final String name;
+        private final Purpose purpose;
         private final AtomicBoolean closed = new AtomicBoolean();
 
-        private Lease(String name, Opened opened) {
+        private Lease(String name, Purpose purpose, OpenCopies.Opened opened) {
             this.name = name;
-            this.file = opened.file;
-            this.copy = opened.copy;
+            this.purpose = purpose;
+            this.file = opened.file();
+            this.copy = opened.copy();
         }
 
         @Override
         public void close() {
             if (!closed.getAndSet(true)) {
-                release(name);
+                synchronized (CopyStore.this) {
+                    open.release(directory.resolve(name), purpose);
+                }
             }
         }
     }
 
+    final DivergedCopies diverged;
+
     private final Path directory;
     private final VolumeStore local;
-    private final Map<String, Opened> open = new HashMap<>();
+    private final OpenCopies open = new OpenCopies();
     private final SecureRandom seeds = new SecureRandom();
+    private volatile Consumer<String> damaged = _ -> {};
 
     /// @param local takes the copies that are set aside, and gives the volumes that become replicated
     CopyStore(Path directory, VolumeStore local) {
         this.directory = directory;
         this.local = local;
+        this.diverged = new DivergedCopies(directory, local);
     }
 
     Path image(String name) {
@@ -142,68 +160,89 @@ final class CopyStore {
         }
     }
 
-    synchronized boolean isOpen(String name) {
-        return open.containsKey(name);
+    /// Does not wait for other calls.
+    Report report(String name) throws IOException {
+        Optional<CopyFile> file = open.find(name).map(OpenCopies.Opened::file);
+        if (file.isPresent()) {
+            return new Report(
+                    file.get().state(), file.get().history(), file.get().bytes(), isWritten(name));
+        }
+        if (!has(name)) {
+            return Report.MISSING;
+        }
+        CopyState state = CopyFile.readState(directory.resolve(name));
+        FlushHistory history =
+                HistoryFile.read(directory.resolve(name), state).orElse(FlushHistory.unknown(state.version()));
+        return new Report(state, history, Files.size(image(name)), false);
     }
 
-    synchronized Lease open(String name) throws IOException {
-        Opened opened = open.get(name);
-        if (opened == null) {
-            opened = new Opened();
-            Path stamps = image(name).resolveSibling(STAMPS);
-            opened.file = new CopyFile(stamps.getParent());
-            try {
-                Optional<long[]> saved = Files.exists(stamps)
-                        ? Optional.of(MirrorCodec.longs(Files.readAllBytes(stamps)))
-                        : Optional.empty();
-                // They are outdated from the first write on.
-                AtomicFiles.delete(stamps);
-                opened.copy = new Copy(opened.file, saved, random());
-            } catch (IOException e) {
-                opened.file.close();
-                throw e;
-            }
-            open.put(name, opened);
-        }
-        opened.users++;
-        return new Lease(name, opened);
+    private boolean isOpenFor(String name, Purpose purpose) {
+        return open.find(name).filter(one -> one.users().contains(purpose)).isPresent();
     }
 
-    private synchronized void release(String name) {
-        Opened opened = open.get(name);
-        if (--opened.users > 0) {
-            return;
-        }
-        open.remove(name);
-        try (var _ = opened.file) {
-            AtomicFiles.write(image(name).resolveSibling(STAMPS), MirrorCodec.bytes(opened.copy.close()));
-        } catch (IOException e) {
-            LOG.log(Level.WARNING, "The next rebuild of {0} compares all its data: {1}", name, e.getMessage());
-        }
+    /// Whether it is open for a container.
+    boolean isOpen(String name) {
+        return isOpenFor(name, Purpose.MOUNT);
     }
 
-    /// The first copy of a volume. It replaces what a removed volume of that name left.
-    synchronized Lease create(String name, Volume volume, FirstContent content) throws IOException {
+    boolean isWritten(String name) {
+        return isOpen(name) || isOpenFor(name, Purpose.REBUILD);
+    }
+
+    boolean hasCaughtUp(String name) {
+        return open.hasCaughtUp(name);
+    }
+
+    /// @param listener gets the name of a copy that requires a repair; it must not block
+    void onDamage(Consumer<String> listener) {
+        damaged = listener;
+    }
+
+    synchronized Lease open(String name, Purpose purpose) throws IOException {
+        if (!has(name)) {
+            throw new IOException("this node has no copy of " + name);
+        }
+        return new Lease(
+                name, purpose, open.acquire(directory.resolve(name), purpose, random(), () -> damaged.accept(name)));
+    }
+
+    /// The first copy of a volume. It replaces what a removed volume of that name left, on other nodes too.
+    ///
+    /// @param removed the version of that volume's record
+    synchronized Lease create(String name, Volume volume, FirstContent content, long removed) throws IOException {
         delete(name);
         Path scratch = begin(name, FIRST);
+        try (var history = new HistoryFile(scratch.getParent())) {
+            history.write(FIRST, FlushHistory.unknown(removed));
+            history.sync();
+        }
         content.write(volume, scratch);
         try (SteadyFile file = SteadyFile.open(scratch)) {
             file.sync();
         }
         AtomicFiles.move(scratch, image(name));
-        return open(name);
+        return open(name, Purpose.MOUNT);
     }
 
-    /// The copy that a writer is to update. One with data that `volume force` gave up is set aside first.
-    synchronized Lease receive(String name, VolumeRecord record, String self) throws IOException {
-        if (find(name).filter(one -> record.abandons(self, one.state())).isPresent()) {
+    /// The copy that a writer is to update. One with data that `volume force` gave up is set aside first, and so is one
+    /// that has diverged from the writer's.
+    synchronized Lease receive(Request.Open request, VolumeRecord record, String self) throws IOException {
+        String name = request.volume();
+        Report own = report(name);
+        if (record.abandons(self, own.state())) {
             setAside(name);
+        } else if (own.state().complete()
+                && own.state().admits(request)
+                && request.history()
+                        .filter(theirs -> !theirs.covers(own.history()) && !theirs.isBehind(own.history()))
+                        .isPresent()) {
+            retainDiverged(name);
         }
         if (!has(name)) {
             begin(name, CopyState.NEW);
             AtomicFiles.writePrivate(image(name), new byte[0]);
         }
-        return open(name);
+        return open(name, request.isIdle() ? Purpose.REBUILD : Purpose.MOUNT);
     }
 
     /// @return a file for the new image
@@ -211,16 +250,19 @@ final class CopyStore {
         Path own = directory.resolve(name);
         AtomicFiles.createFolders(own);
         Files.setPosixFilePermissions(own, PosixFilePermissions.fromString("rwx------"));
-        AtomicFiles.delete(own.resolve(STAMPS));
+        for (String file : OF_IMAGE) {
+            AtomicFiles.delete(own.resolve(file));
+        }
         CopyFile.writeState(own, state);
         return own.resolve(SCRATCH);
     }
 
     /// Follows a record: takes over the local volume that an operator chose, or drops a copy that is no member.
     ///
-    /// @param isServed whether a node with an in-sync copy is reachable
-    synchronized void reconcile(String name, VolumeRecord record, String self, boolean isServed) throws IOException {
-        if (open.containsKey(name)) {
+    /// @param served the histories of the in-sync copies that have responded
+    synchronized void reconcile(String name, VolumeRecord record, String self, List<FlushHistory> served)
+            throws IOException {
+        if (open.find(name).isPresent()) {
             return;
         }
         String adopted = name;
@@ -243,11 +285,16 @@ final class CopyStore {
                 local.take(adopted, image(name));
             }
         } else if (state.get().version() < record.version() && !record.members().contains(self)) {
-            if (record.exists() && !isServed) {
+            if (record.exists() && served.isEmpty()) {
                 return;
             }
+            FlushHistory own = report(name).history();
             if (record.abandons(self, state.get())) {
                 setAside(name);
+            } else if (record.exists()
+                    && state.get().complete()
+                    && served.stream().noneMatch(other -> other.covers(own))) {
+                retainDiverged(name);
             } else {
                 delete(name);
                 LOG.log(Level.INFO, "Deleted this node''s copy of {0}, which is no longer needed", name);
@@ -277,8 +324,17 @@ final class CopyStore {
                 aside);
     }
 
+    private void retainDiverged(String name) throws IOException {
+        throwIfOpen(name);
+        String aside = local.asideName(name);
+        diverged.mark(aside);
+        local.add(aside, image(name), isVmDisk(name));
+        delete(name);
+        LOG.log(Level.WARNING, "{0} has continued without writes of this node''s copy, which is now {1}", name, aside);
+    }
+
     private void throwIfOpen(String name) throws IOException {
-        if (open.containsKey(name)) {
+        if (open.find(name).isPresent()) {
             throw new IOException("the earlier copy of %s on this node is still in use".formatted(name));
         }
     }
@@ -288,18 +344,34 @@ final class CopyStore {
         Path own = directory.resolve(name);
         AtomicFiles.delete(image(name));
         AtomicFiles.clean(own);
-        for (String file : List.of(STAMPS, SCRATCH, MOUNTED, CopyFile.LOCK, CopyFile.STATE)) {
+        for (String file : OF_IMAGE) {
+            Files.deleteIfExists(own.resolve(file));
+        }
+        for (String file : List.of(SCRATCH, MOUNTED, CopyFile.LOCK, CopyFile.STATE)) {
             Files.deleteIfExists(own.resolve(file));
         }
         Files.deleteIfExists(own);
     }
 
-    /// Makes a local volume of a copy as it is now, without pausing writes.
-    void snapshot(String name, String localName) throws IOException {
-        try (Lease lease = open(name)) {
+    /// Replaces damaged extents.
+    interface Repair {
+        /// @return how many
+        int of(Lease lease) throws IOException;
+    }
+
+    /// Makes a local volume of a copy as it is now, without pausing writes. Damage that it finds is repaired first.
+    void snapshot(String name, String localName, Repair repair) throws IOException {
+        try (Lease lease = open(name, Purpose.READ)) {
             Path scratch = AtomicFiles.temporary(directory.resolve(name));
             try {
                 lease.file.snapshot(scratch);
+                if (repair.of(lease) > 0) {
+                    Files.delete(scratch);
+                    lease.file.snapshot(scratch);
+                }
+                if (!lease.file.damaged().isEmpty()) {
+                    damaged.accept(name);
+                }
                 local.add(localName, scratch, isVmDisk(name));
             } finally {
                 Files.deleteIfExists(scratch);

@@ -14,7 +14,7 @@ import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/// Serves this node's copies of replicated volumes to their writers.
+/// Serves this node's copies of replicated volumes to their writers, and to the other copies.
 @Component(property = ProtocolHandler.PROTOCOL + "=" + MirrorCodec.PROTOCOL)
 public final class CopyStreams implements ProtocolHandler {
     private final ReplicatedCopies copies;
@@ -34,7 +34,7 @@ public final class CopyStreams implements ProtocolHandler {
         serving.put(stream, Thread.currentThread());
         try {
             if (!closed) {
-                new CopyServer(stream, copies::admit).serve();
+                new CopyServer(stream, copies::admit, new CopyResponder(copies)).serve();
             }
         } finally {
             serving.remove(stream);

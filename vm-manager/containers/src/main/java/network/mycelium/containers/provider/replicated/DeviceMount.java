@@ -55,6 +55,7 @@ final class DeviceMount implements AutoCloseable {
     private DiskServer server;
     private Process daemon;
     private boolean isMounted;
+    private volatile boolean isEnding;
     private Path data;
 
     private DeviceMount(Path run, Path mounted, MirroredDevice device) {
@@ -186,9 +187,10 @@ final class DeviceMount implements AutoCloseable {
         return data;
     }
 
-    /// Completes when the daemon has ended.
+    /// Completes if the daemon ends before [#close] ends it.
     CompletionStage<Process> ended() {
-        return daemon.onExit();
+        return daemon.onExit()
+                .thenCompose(ended -> isEnding ? new CompletableFuture<>() : CompletableFuture.completedFuture(ended));
     }
 
     /// Writes the file system's cache to the device.
@@ -207,6 +209,7 @@ final class DeviceMount implements AutoCloseable {
             unmount(mounted);
         }
         if (daemon != null) {
+            isEnding = true;
             daemon.destroyForcibly();
             daemon.onExit()
                     .completeOnTimeout(daemon, START.toSeconds(), TimeUnit.SECONDS)

@@ -4,8 +4,18 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.mirror.Copy;
+import network.mycelium.containers.core.mirror.CopyState;
+import network.mycelium.containers.core.mirror.ExtentChecksum;
+import network.mycelium.containers.core.mirror.FlushHistory;
+import network.mycelium.containers.core.mirror.FlushHistory.Position;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -19,6 +29,11 @@ final class MirrorCodec {
     static final String PROTOCOL = "/mycelium/volume/1";
     static final int MAX_REQUEST = CopyFile.EXTENT + 1024;
     static final int MAX_REPLY = Copy.MAX_STAMPS * Long.BYTES + 1024;
+    /// Of the reply to a query.
+    static final int MAX_ANSWER = MAX_REQUEST;
+    /// What an earlier release replies to a query.
+    static final String UNKNOWN_KIND = "invalid request: unknown kind";
+
     private static final int MAX_REASON = 200;
 
     private static final int LENGTH_DELIMITED = 2;
@@ -32,8 +47,16 @@ final class MirrorCodec {
     private static final int VOLUME = 7;
     private static final int VERSION = 8;
     private static final int SERIAL = 9;
+    private static final int HISTORY = 10;
+    private static final int IDLE = 11;
+
     private static final int STAMPS = 2;
     private static final int REASON = 3;
+    private static final int WRITTEN = 4;
+    private static final int SIZE = 7;
+
+    private static final int POSITION = 3;
+    private static final int COMPLETE = 1;
 
     private MirrorCodec() {}
 
@@ -43,25 +66,38 @@ final class MirrorCodec {
 
     static byte[] encode(Request request) {
         ProtoWriter out = switch (request) {
-            case Request.Open open ->
-                kind(1).varint(LENGTH, open.bytes())
-                        .varint(MODE, open.completeness().ordinal())
-                        .text(VOLUME, open.volume())
-                        .varint(VERSION, open.version())
-                        .varint(SERIAL, open.serial());
+            case Request.Open open -> open(open);
             case Request.Write(long offset, byte[] data, long nonce) ->
                 writeHead(offset, nonce).bytes(DATA, data);
             case Request.Zero(long offset, long length, long nonce) ->
                 kind(3).varint(OFFSET, offset).varint(LENGTH, length).varint(STAMP, nonce);
-            case Request.Flush(boolean durable) -> kind(4).varint(MODE, durable ? 1 : 0);
+            case Request.Flush(boolean durable, Position position, Position acknowledged) ->
+                kind(4).varint(MODE, durable ? 1 : 0).bytes(DATA, bytes(longs(List.of(position, acknowledged))));
             case Request.ListStamps(int first, int count) ->
                 kind(5).varint(OFFSET, first).varint(LENGTH, count);
             case Request.Check(int extent, long stamp, byte[] hash) ->
                 kind(6).varint(OFFSET, extent).varint(STAMP, stamp).bytes(DATA, hash);
             case Request.Extent(int extent, long stamp, byte[] data) ->
                 kind(7).varint(OFFSET, extent).varint(STAMP, stamp).bytes(DATA, data);
+            case Request.Describe(String volume) -> kind(8).text(VOLUME, volume);
+            case Request.ListChecksums(String volume, int first, int count) ->
+                kind(9).varint(OFFSET, first).varint(LENGTH, count).text(VOLUME, volume);
+            case Request.Fetch(String volume, int extent, int checksum) ->
+                kind(10).varint(OFFSET, extent)
+                        .varint(STAMP, Integer.toUnsignedLong(checksum))
+                        .text(VOLUME, volume);
         };
         return out.toBytes();
+    }
+
+    private static ProtoWriter open(Request.Open open) {
+        ProtoWriter out = kind(1).varint(LENGTH, open.bytes())
+                .varint(MODE, open.completeness().ordinal())
+                .text(VOLUME, open.volume())
+                .varint(VERSION, open.version())
+                .varint(SERIAL, open.serial());
+        open.history().ifPresent(history -> out.bytes(HISTORY, bytes(history)).varint(IDLE, open.isIdle() ? 1 : 0));
+        return out;
     }
 
     /// Writes a request after its length. The content of a write is not copied: a node's young generation is small,
@@ -88,15 +124,17 @@ final class MirrorCodec {
 
     /// @param writer the authenticated peer
     static Request request(byte[] message, String writer) throws IOException {
-        long[] numbers = new long[SERIAL + 1];
+        long[] numbers = new long[IDLE + 1];
         byte[] data = {};
+        Optional<FlushHistory> history = Optional.empty();
         String volume = "";
         try {
             var in = new ProtoReader(message);
             for (int field; (field = in.next()) != 0; ) {
                 switch (field) {
-                    case KIND, OFFSET, LENGTH, STAMP, MODE, VERSION, SERIAL -> numbers[field] = in.varint();
+                    case KIND, OFFSET, LENGTH, STAMP, MODE, VERSION, SERIAL, IDLE -> numbers[field] = in.varint();
                     case DATA -> data = in.bytes();
+                    case HISTORY -> history = Optional.of(history(in.bytes()));
                     case VOLUME -> volume = in.utf8();
                     default -> {}
                 }
@@ -112,13 +150,21 @@ final class MirrorCodec {
                             writer,
                             numbers[SERIAL],
                             numbers[LENGTH],
-                            Request.Completeness.values()[mode]);
+                            Request.Completeness.values()[mode],
+                            history,
+                            numbers[IDLE] != 0);
                 case 2 -> new Request.Write(offset, data, stamp);
                 case 3 -> new Request.Zero(offset, numbers[LENGTH], stamp);
-                case 4 -> new Request.Flush(mode != 0);
+                case 4 ->
+                    data.length == 0
+                            ? new Request.Flush(mode != 0)
+                            : new Request.Flush(mode != 0, position(longs(data), 0), position(longs(data), POSITION));
                 case 5 -> new Request.ListStamps(Math.toIntExact(offset), Math.toIntExact(numbers[LENGTH]));
                 case 6 -> new Request.Check(Math.toIntExact(offset), stamp, data);
                 case 7 -> new Request.Extent(Math.toIntExact(offset), stamp, data);
+                case 8 -> new Request.Describe(volume);
+                case 9 -> new Request.ListChecksums(volume, Math.toIntExact(offset), Math.toIntExact(numbers[LENGTH]));
+                case 10 -> new Request.Fetch(volume, Math.toIntExact(offset), (int) stamp);
                 default -> throw new IllegalArgumentException("unknown kind " + numbers[KIND]);
             };
         } catch (IllegalArgumentException | ArithmeticException | IndexOutOfBoundsException e) {
@@ -134,34 +180,62 @@ final class MirrorCodec {
             case Reply.Busy _ -> kind(4);
             case Reply.Rejected _ -> kind(5);
             case Reply.Failed(String reason) -> kind(6).text(REASON, shown(reason));
+            case Reply.Newer _ -> kind(7);
+            case Reply.Report(CopyState state, FlushHistory history, long bytes, boolean isWritten) ->
+                kind(8).varint(WRITTEN, isWritten ? 1 : 0)
+                        .varint(MODE, state.complete() ? COMPLETE : 0)
+                        .varint(SIZE, bytes)
+                        .varint(VERSION, state.version())
+                        .bytes(HISTORY, bytes(history));
+            case Reply.Checksums(List<ExtentChecksum> values) ->
+                kind(9).bytes(
+                                STAMPS,
+                                bytes(values.stream()
+                                        .flatMapToLong(
+                                                one -> LongStream.of(one.stamp(), Integer.toUnsignedLong(one.value())))
+                                        .toArray()));
+            case Reply.Content(byte[] data) -> kind(10).bytes(DATA, data);
         };
         return out.toBytes();
     }
 
     static Reply reply(byte[] message) throws IOException {
-        long kind = 0;
-        byte[] stamps = {};
+        long[] numbers = new long[VERSION + 1];
+        long[] stamps = {};
+        byte[] data = {};
         String reason = "";
         try {
             var in = new ProtoReader(message);
             for (int field; (field = in.next()) != 0; ) {
                 switch (field) {
-                    case KIND -> kind = in.varint();
-                    case STAMPS -> stamps = in.bytes();
+                    case KIND, WRITTEN, MODE, SIZE, VERSION -> numbers[field] = in.varint();
+                    case STAMPS -> stamps = longs(in.bytes());
                     case REASON -> reason = in.utf8();
+                    case DATA, HISTORY -> data = in.bytes();
                     default -> {}
                 }
             }
+            long kind = numbers[KIND];
             return switch (Math.toIntExact(kind)) {
                 case 1 -> new Reply.Done();
-                case 2 -> new Reply.Stamps(longs(stamps));
+                case 2 -> new Reply.Stamps(stamps);
                 case 3 -> new Reply.Differs();
                 case 4 -> new Reply.Busy();
                 case 5 -> new Reply.Rejected();
                 case 6 -> new Reply.Failed(shown(reason));
+                case 7 -> new Reply.Newer();
+                case 8 ->
+                    new Reply.Report(
+                            new CopyState(
+                                    Objects.checkIndex(numbers[VERSION], 1L << 53), "", 0, numbers[MODE] == COMPLETE),
+                            history(data),
+                            Objects.checkIndex(numbers[SIZE], ((long) Mirroring.MAX_GIB << 30) + 1),
+                            numbers[WRITTEN] != 0);
+                case 9 -> new Reply.Checksums(checksums(stamps));
+                case 10 -> new Reply.Content(data);
                 default -> throw new IllegalArgumentException("unknown kind " + kind);
             };
-        } catch (IllegalArgumentException | ArithmeticException e) {
+        } catch (IllegalArgumentException | ArithmeticException | IndexOutOfBoundsException e) {
             throw new IOException("invalid reply: " + e.getMessage(), e);
         }
     }
@@ -169,6 +243,41 @@ final class MirrorCodec {
     /// Another node's text ends up in logs and terminals.
     private static String shown(String reason) {
         return reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+    }
+
+    private static List<ExtentChecksum> checksums(long[] pairs) {
+        return IntStream.range(0, pairs.length / 2)
+                .mapToObj(i -> new ExtentChecksum(pairs[2 * i], (int) pairs[2 * i + 1]))
+                .toList();
+    }
+
+    private static long[] longs(List<Position> positions) {
+        return positions.stream()
+                .flatMapToLong(one -> LongStream.of(one.version(), one.nonce(), one.flush()))
+                .toArray();
+    }
+
+    private static Position position(long[] values, int at) {
+        return new Position(values[at], values[at + 1], values[at + 2]);
+    }
+
+    static byte[] bytes(FlushHistory history) {
+        return bytes(Stream.of(
+                        new long[] {history.since()}, longs(List.of(history.acknowledged())), longs(history.writers()))
+                .flatMapToLong(LongStream::of)
+                .toArray());
+    }
+
+    /// @throws IndexOutOfBoundsException if it is truncated or too long
+    static FlushHistory history(byte[] bytes) {
+        long[] values = longs(bytes);
+        int writers = Objects.checkIndex((values.length - 1) / POSITION - 1, FlushHistory.MAX_WRITERS + 1);
+        return new FlushHistory(
+                values[0],
+                IntStream.rangeClosed(1, writers)
+                        .mapToObj(i -> position(values, 1 + i * POSITION))
+                        .toList(),
+                position(values, 1));
     }
 
     static byte[] bytes(long[] values) {

@@ -67,6 +67,7 @@ final class MirroredDevice implements BlockDevice, AutoCloseable {
 
     private final String name;
     private final long bytes;
+    private final int copies;
     private final int minCopies;
     private final Context context;
     private final CopyStore.Lease lease;
@@ -97,6 +98,7 @@ final class MirroredDevice implements BlockDevice, AutoCloseable {
             throws IOException {
         this.name = options.volume();
         this.bytes = record.bytes();
+        this.copies = options.copies();
         this.minCopies = options.minCopies();
         this.context = context;
         this.lease = lease;
@@ -235,6 +237,11 @@ final class MirroredDevice implements BlockDevice, AutoCloseable {
         }
     }
 
+    /// How many it builds.
+    int copies() {
+        return copies;
+    }
+
     long bytesWritten() {
         return written.sum();
     }
@@ -310,10 +317,12 @@ final class MirroredDevice implements BlockDevice, AutoCloseable {
 
     @Override
     public void flush() throws IOException {
+        Request.Flush request;
         long flush;
         lock.lock();
         try {
-            flush = writer.flush();
+            request = writer.flush();
+            flush = request.position().flush();
             if (flush <= writer.acknowledged()) {
                 return;
             }
@@ -322,7 +331,7 @@ final class MirroredDevice implements BlockDevice, AutoCloseable {
         }
         try {
             // The other copies sync meanwhile.
-            writer.local().apply(new Request.Flush(true));
+            writer.local().apply(request);
             update(() -> writer.synced(flush));
         } catch (IOException e) {
             update(() -> writer.diskFailed(e));

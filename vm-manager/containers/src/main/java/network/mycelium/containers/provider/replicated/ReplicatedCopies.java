@@ -22,7 +22,10 @@ import network.mycelium.component.state.StateHolder;
 import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.CopyState;
+import network.mycelium.containers.core.mirror.FlushHistory;
+import network.mycelium.containers.core.mirror.Reply.Report;
 import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.containers.core.mirror.Survey;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.volume.VolumeName;
@@ -30,6 +33,9 @@ import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.Watch;
@@ -58,12 +64,14 @@ public final class ReplicatedCopies implements StateHolder {
     final CopyStore store;
     final VolumeRecords records;
     final StorageNodes nodes;
+    final CopyQueries queries;
     /// The volumes that this node writes, by their names.
     final Map<String, ActiveVolume> active = new ConcurrentSkipListMap<>();
 
     private final ControlLoop loop = ControlLoop.adaptive("replicated-volumes", PERIOD, this::reconcile)
             .on(Thread.ofPlatform().daemon());
     private volatile Map<String, VolumeRecord> known = Map.of();
+    private volatile Map<String, VolumeRecord> undeployed = Map.of();
     private volatile Listing listing;
     /// Of the loop; null if the records are to be read again.
     private Watch changes;
@@ -74,22 +82,36 @@ public final class ReplicatedCopies implements StateHolder {
             @Reference Volumes volumes,
             @Reference Director director,
             @Reference NetworkIdentity identity,
-            @Reference Envelopes envelopes)
+            @Reference Envelopes envelopes,
+            @Reference Host host)
             throws IOException {
         this(
                 Path.of(context.getProperty("mycelium.home")),
                 volumes.store(),
                 volumes::coordination,
                 envelopes,
-                new StorageNodes(director, identity, envelopes.self().toString()));
+                new StorageNodes(director, identity, envelopes.self().toString()),
+                host);
     }
 
     ReplicatedCopies(
-            Path home, VolumeStore local, Supplier<Coordination> coordination, Envelopes envelopes, StorageNodes nodes)
+            Path home,
+            VolumeStore local,
+            Supplier<Coordination> coordination,
+            Envelopes envelopes,
+            StorageNodes nodes,
+            Host host)
             throws IOException {
         this.store = new CopyStore(home.resolve("state/containers/replicated"), local);
         this.records = new VolumeRecords(coordination, envelopes, nodes, store);
         this.nodes = nodes;
+        this.queries = new CopyQueries(
+                peer -> {
+                    nodes.identity().require(PeerId.parse(peer), Access.STANDARD);
+                    return host.open(PeerId.parse(peer), MirrorCodec.PROTOCOL);
+                },
+                nodes,
+                store);
         store.clean();
     }
 
@@ -127,7 +149,7 @@ public final class ReplicatedCopies implements StateHolder {
         if (open.bytes() > Math.max(present, declared)) {
             throw new IOException("it knows no deployment with a replicated volume of that name and size");
         }
-        CopyStore.Lease lease = store.receive(open.volume(), record, nodes.self());
+        CopyStore.Lease lease = store.receive(open, record, nodes.self());
         loop.wake();
         return lease;
     }
@@ -151,8 +173,9 @@ public final class ReplicatedCopies implements StateHolder {
                 changes = last;
             } else {
                 VolumeRecords.Listing all = records.all(PERIOD);
-                known = all.records();
                 changes = all.changes();
+                refresh(all);
+                return Duration.ZERO;
             }
         } catch (IOException | CoordinationException e) {
             LOG.log(Level.DEBUG, "The records of replicated volumes are read again: {0}", e.getMessage());
@@ -162,18 +185,38 @@ public final class ReplicatedCopies implements StateHolder {
         return Duration.ZERO;
     }
 
+    void refresh(VolumeRecords.Listing all) {
+        known = all.records();
+        undeployed = all.undeployed();
+        follow(known);
+    }
+
     void follow(Map<String, VolumeRecord> all) {
-        Set<String> reachable = nodes.reachable();
         all.forEach((name, record) -> {
             try {
                 if (VolumeName.parse(name).isPresent()) {
-                    store.reconcile(
-                            name, record, nodes.self(), record.inSync().stream().anyMatch(reachable::contains));
+                    store.reconcile(name, record, nodes.self(), served(name, record));
                 }
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "The copy of {0} is looked at again: {1}", name, e.getMessage());
             }
         });
+    }
+
+    /// What a copy that is no member is compared with before it is deleted.
+    private List<FlushHistory> served(String name, VolumeRecord record) throws IOException {
+        if (!store.has(name) || record.members().contains(nodes.self())) {
+            return List.of();
+        }
+        return queries.reports(name, record.inSync()).values().stream()
+                .filter(one -> one.state().complete())
+                .map(Report::history)
+                .toList();
+    }
+
+    /// As this node read it last. Its signer may be untrusted if the volume has no deployment.
+    VolumeRecord lastRecord(String name) {
+        return known.getOrDefault(name, undeployed.getOrDefault(name, VolumeRecord.NONE));
     }
 
     @Override
@@ -303,17 +346,48 @@ public final class ReplicatedCopies implements StateHolder {
         return store.has(name);
     }
 
-    /// Whether a writer on any node, or a snapshot, has this node's copy open.
+    /// Whether a container on any node has this node's copy open.
     public boolean isOpen(String name) {
         return store.isOpen(name);
     }
 
     /// Makes a local volume of this node's copy as it is now.
+    ///
+    /// @throws IOException also if the copy is stale
     public void snapshot(String name, String localName) throws IOException {
+        VolumeRecord record = latestRecord(name);
         ActiveVolume volume = active.get(name);
         if (volume != null) {
             volume.sync();
         }
-        store.snapshot(name, localName);
+        refuseStale(name, record);
+        store.snapshot(name, localName, lease -> new CopyScrub(name, lease, queries, record.members()).repair());
+    }
+
+    private VolumeRecord latestRecord(String name) {
+        try {
+            VolumeRecord record = records.get(name);
+            return record.equals(VolumeRecords.UNTRUSTED) ? lastRecord(name) : record;
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "Using the last known record: {0}", e.getMessage());
+            return lastRecord(name);
+        }
+    }
+
+    /// If no copy is known to be in sync, an operator has to compare them, and so can export each.
+    private void refuseStale(String name, VolumeRecord record) throws IOException {
+        if (record.inSync().isEmpty()) {
+            return;
+        }
+        Survey survey = queries.survey(name, record, Set.of());
+        if (!record.inSync().contains(nodes.self()) || survey.isBehind(nodes.self())) {
+            String others = record.inSync().stream()
+                    .filter(one -> !survey.isBehind(one))
+                    .map(nodes::name)
+                    .collect(Collectors.joining(" or "));
+            throw new IOException(
+                    "This node's copy of %s is stale: it lacks writes. Run the command on %s. If that data is lost, `volume force` continues with this copy."
+                            .formatted(name, others.isEmpty() ? "another node" : others));
+        }
     }
 }

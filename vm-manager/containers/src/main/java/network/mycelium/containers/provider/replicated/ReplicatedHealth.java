@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import network.mycelium.containers.core.mirror.VolumeWriter;
+import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.node.metrics.Metric;
@@ -16,17 +17,25 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 
-/// The health and the metrics of the replicated volumes that this node writes.
+/// The health of this node's copies of replicated volumes, and the metrics of those that it mounts.
 @Component
 public final class ReplicatedHealth implements HealthCheck, MetricSource {
     /// A volume is nearly full when its files leave less than this part of it.
     private static final int FULL_PART = 10;
 
+    static final String DEGRADED =
+            "bring the missing nodes back, free their disks, or add a node; rebuilds start by themselves";
+
     private final ReplicatedCopies copies;
+    private final UnmountedVolumes unmounted;
+    private final VolumeScrubs scrubs;
 
     @Activate
-    public ReplicatedHealth(@Reference ReplicatedCopies copies) {
+    public ReplicatedHealth(
+            @Reference ReplicatedCopies copies, @Reference UnmountedVolumes unmounted, @Reference VolumeScrubs scrubs) {
         this.copies = copies;
+        this.unmounted = unmounted;
+        this.scrubs = scrubs;
     }
 
     @Override
@@ -48,7 +57,7 @@ public final class ReplicatedHealth implements HealthCheck, MetricSource {
                                         volume.expected(),
                                         current < volume.mirroring.minCopies() ? ", so synced writes wait" : "",
                                         volume.reasons()),
-                        "bring the missing nodes back, free their disks, or add a node; rebuilds start by themselves"));
+                        DEGRADED));
             }
             long size = volume.device.bytes();
             volume.used()
@@ -56,6 +65,14 @@ public final class ReplicatedHealth implements HealthCheck, MetricSource {
                     .ifPresent(used -> problems.add(new Problem(
                             "%s is nearly full: %s of %s".formatted(volume.name, Sizes.text(used), Sizes.text(size)),
                             "deploy it with a larger sizeGiB")));
+        }
+        problems.addAll(unmounted.problems());
+        problems.addAll(scrubs.problems());
+        for (String retained : copies.store.diverged.names()) {
+            problems.add(new Problem(
+                    "%s has acknowledged writes that %s lacks, because that continued from a restored disk"
+                            .formatted(retained, VolumeStore.original(retained)),
+                    "`volume export` it to recover them, and then `volume remove` it"));
         }
         List<String> names = copies.store.names();
         for (String name : names) {

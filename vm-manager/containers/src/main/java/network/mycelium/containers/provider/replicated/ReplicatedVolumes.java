@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.CopyNodes;
+import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.core.mirror.VolumeWriter;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.WaitingException;
@@ -33,9 +35,6 @@ import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.identity.SealedStatements;
-import network.mycelium.libp2p.Host;
-import network.mycelium.libp2p.PeerId;
-import network.mycelium.node.command.Access;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -60,11 +59,12 @@ public final class ReplicatedVolumes {
 
     private record DiskFailure(String reason, long atNanos) {}
 
+    final CopyComparison comparison;
+
     private final Map<String, DiskFailure> diskFailures = new ConcurrentHashMap<>();
     private final ReplicatedCopies copies;
     private final Path runtime;
     private final Supplier<List<Located>> inventory;
-    private final CopyConnection.Dialer dialer;
     private final SealedStatements sealed;
     private final LongSupplier rebuildRate;
     private final Supplier<Duration> replaceAfter;
@@ -76,14 +76,13 @@ public final class ReplicatedVolumes {
             @Reference ReplicatedCopies copies,
             @Reference Volumes volumes,
             @Reference InstanceStates states,
-            @Reference SealedStatements sealed,
-            @Reference Host host)
+            @Reference SealedStatements sealed)
             throws IOException {
         this(
                 copies,
                 runtime(context),
                 states::copies,
-                host,
+                CopyComparison.GRACE,
                 sealed,
                 volumes::rebuildRate,
                 volumes::replaceAfter,
@@ -91,11 +90,12 @@ public final class ReplicatedVolumes {
     }
 
     /// @param runtime for the sockets and devices of this node; its path is short
+    /// @param grace see [CopyComparison#GRACE]
     ReplicatedVolumes(
             ReplicatedCopies copies,
             Path runtime,
             Supplier<List<Located>> inventory,
-            Host host,
+            Duration grace,
             SealedStatements sealed,
             LongSupplier rebuildRate,
             Supplier<Duration> replaceAfter,
@@ -108,10 +108,7 @@ public final class ReplicatedVolumes {
         this.rebuildRate = rebuildRate;
         this.replaceAfter = replaceAfter;
         this.quota = quota;
-        this.dialer = peer -> {
-            copies.nodes.identity().require(PeerId.parse(peer), Access.STANDARD);
-            return host.open(PeerId.parse(peer), MirrorCodec.PROTOCOL);
-        };
+        this.comparison = new CopyComparison(copies, inventory, grace);
         if (Files.exists(runtime)) {
             copies.store.names().forEach(name -> DeviceMount.unmount(copies.store.mountPoint(name)));
             DeviceMount.clean(runtime);
@@ -198,22 +195,15 @@ public final class ReplicatedVolumes {
             throw new UnfitException("%s: %s".formatted(text, diskFailures.get(text).reason), null);
         }
         diskFailures.remove(text);
-        VolumeTakeover.Claim claim =
-                new VolumeTakeover(copies, inventory).claim(text, volume, withinQuota(text, content), fence::isHeld);
+        VolumeTakeover.Claim claim = new VolumeTakeover(copies, inventory, comparison)
+                .claim(name, volume, withinQuota(text, content), fence::isHeld);
         Supplier<CopyNodes> nodes = cached(() -> copies.nodes.of(name, hasSiblings ? holders(name) : Set.of()));
         Mirroring mirroring = volume.mirroring().orElseThrow();
-        var options = new VolumeWriter.Options(
-                text,
-                mirroring.wanted(),
-                mirroring.minCopies(),
-                rebuildRate.getAsLong(),
-                replaceAfter.get().toMillis());
-        var context = new MirroredDevice.Context(copies.records, dialer, nodes, copies.nodes::name, fence::isHeld);
         MirroredDevice device;
         try {
-            device = new MirroredDevice(options, claim.record(), claim.lease(), context, copies.store.random());
-        } catch (IOException | RuntimeException e) {
-            claim.lease().close();
+            device =
+                    write(options(text, mirroring.wanted(), mirroring.minCopies(), false), claim, nodes, fence::isHeld);
+        } catch (IOException e) {
             throw new UnfitException("%s: %s".formatted(text, e.getMessage()), e);
         }
         var active = new ActiveVolume(name, volume, device, copies, nodes, claim.isNew());
@@ -226,6 +216,50 @@ public final class ReplicatedVolumes {
             Thread.ofVirtual().name("volume-close").start(active::closeIfUnused);
         });
         return active;
+    }
+
+    private VolumeWriter.Options options(String name, int wanted, int minCopies, boolean isIdle) {
+        return new VolumeWriter.Options(
+                name,
+                wanted,
+                minCopies,
+                rebuildRate.getAsLong(),
+                replaceAfter.get().toMillis(),
+                isIdle);
+    }
+
+    private MirroredDevice write(
+            VolumeWriter.Options options,
+            VolumeTakeover.Claim claim,
+            Supplier<CopyNodes> nodes,
+            BooleanSupplier holdsFence)
+            throws IOException {
+        var context = new MirroredDevice.Context(
+                copies.records, copies.queries.dialer(), nodes, copies.nodes::name, holdsFence);
+        try {
+            return new MirroredDevice(options, claim.record(), claim.lease(), context, copies.store.random());
+        } catch (IOException | RuntimeException e) {
+            claim.lease().close();
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /// Becomes the writer of a volume that nothing mounts, to rebuild its copies. That requires no fencing lease:
+    /// nothing is written, and a container's takeover ends it.
+    ///
+    /// @return empty if the record has changed, or does not permit it
+    Optional<MirroredDevice> writeIdly(VolumeName name, VolumeRecord record, int wanted, Supplier<CopyNodes> nodes)
+            throws IOException {
+        Optional<VolumeTakeover.Claim> claim =
+                new VolumeTakeover(copies, inventory, comparison).claimIdly(name.toString(), record);
+        return claim.isEmpty()
+                ? Optional.empty()
+                : Optional.of(write(options(name.toString(), wanted, 1, true), claim.get(), cached(nodes), () -> true));
+    }
+
+    /// Where the copies of a volume that nothing mounts may be.
+    CopyNodes nodes(VolumeName name) {
+        return copies.nodes.of(name, holders(name));
     }
 
     private FirstContent withinQuota(String name, FirstContent content) {

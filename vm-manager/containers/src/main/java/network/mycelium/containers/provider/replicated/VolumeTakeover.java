@@ -12,20 +12,23 @@ import java.util.stream.Collectors;
 import network.mycelium.component.InstanceHealth;
 import network.mycelium.component.state.InstanceStates.Located;
 import network.mycelium.containers.core.Volume;
+import network.mycelium.containers.core.mirror.Survey;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.UnfitException;
 import network.mycelium.containers.provider.WaitingException;
+import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.volumes.VolumeImage;
 
 /// Makes this node the writer of a volume, or finds what it has to wait for.
 ///
 /// @param inventory gives the copies and local volumes that all nodes last reported
-record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory) {
+record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory, CopyComparison comparison) {
     /// @param record as it was committed
     record Claim(VolumeRecord record, CopyStore.Lease lease, boolean isNew) {}
 
-    Claim claim(String name, Volume volume, FirstContent content, BooleanSupplier holdsFence)
+    Claim claim(VolumeName volumeName, Volume volume, FirstContent content, BooleanSupplier holdsFence)
             throws IOException, WaitingException, UnfitException {
+        String name = volumeName.toString();
         String self = copies.nodes.self();
         long bytes = volume.mirroring().orElseThrow().bytes();
         VolumeRecord record = waiting(() -> copies.records.get(name));
@@ -46,11 +49,18 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
             if (copies.store.awaitsImport(name, record, self)) {
                 throw waits("waits until the imported data has replaced this node's copy of " + name);
             }
+            Survey survey = compare(volumeName, record);
             requireCopy(name, record, volume);
+            Optional<String> awaited = comparison.awaited(volumeName, survey);
+            if (awaited.isPresent()) {
+                throw waits(awaited.get());
+            }
         }
         CopyStore.Lease lease;
         try {
-            lease = isNew ? copies.store.create(name, volume, content) : copies.store.open(name);
+            lease = isNew
+                    ? copies.store.create(name, volume, content, record.version())
+                    : copies.store.open(name, CopyStore.Purpose.MOUNT);
         } catch (IOException e) {
             throw new UnfitException("%s cannot be stored on this node: %s".formatted(name, e.getMessage()), e);
         }
@@ -69,11 +79,41 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
         }
     }
 
-    private interface Access {
-        VolumeRecord get() throws IOException;
+    /// For a writer without a container, after a survey that confirms the record.
+    Optional<Claim> claimIdly(String name, VolumeRecord record) throws IOException {
+        String self = copies.nodes.self();
+        if (!record.permits(self, copies.store.report(name).state()) || copies.store.awaitsImport(name, record, self)) {
+            return Optional.empty();
+        }
+        CopyStore.Lease lease = copies.store.open(name, CopyStore.Purpose.REBUILD);
+        boolean done = false;
+        try {
+            VolumeRecord next = record.takeOver(self, lease.file.bytes());
+            done = copies.records.replace(name, record, next).equals(next);
+            return done ? Optional.of(new Claim(next, lease, false)) : Optional.empty();
+        } finally {
+            if (!done) {
+                lease.close();
+            }
+        }
     }
 
-    private static VolumeRecord waiting(Access access) throws WaitingException {
+    private Survey compare(VolumeName name, VolumeRecord record) throws IOException, WaitingException {
+        Survey survey = comparison.survey(name, record);
+        if (waiting(() -> comparison.corrects(name, survey))) {
+            throw waits("the record of %s has changed, and is read again".formatted(name));
+        }
+        if (record.inSync().isEmpty()) {
+            throw waits(comparison.unresolved(name, survey));
+        }
+        return survey;
+    }
+
+    private interface Access<T> {
+        T get() throws IOException;
+    }
+
+    private static <T> T waiting(Access<T> access) throws WaitingException {
         try {
             return access.get();
         } catch (IOException e) {
@@ -108,17 +148,6 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
     private void requireCopy(String name, VolumeRecord record, Volume volume) throws IOException, WaitingException {
         String self = copies.nodes.self();
         Optional<CopyStore.Stored> own = copies.store.find(name);
-        if (own.filter(one -> one.state().version() > record.version()).isPresent()
-                && !record.inSync().isEmpty()) {
-            // This changes nothing if another node has just taken over.
-            waiting(() -> copies.records.replace(name, record, record.distrust()));
-            throw waits("the record of %s has changed, and is read again".formatted(name));
-        }
-        if (record.inSync().isEmpty()) {
-            throw waits(("the record of %s is older than its copies, as after a restore of the primary spore;"
-                            + " `volume force %1$s NODE` continues with the copy that was written last")
-                    .formatted(name));
-        }
         if (own.isEmpty() || !record.permits(self, own.get().state())) {
             List<String> others = record.inSync().stream()
                     .filter(one -> !one.equals(self))

@@ -74,6 +74,12 @@ public final class Volumes {
                 min = "10",
                 max = "604800")
         int replace_seconds() default 600;
+
+        @AttributeDefinition(
+                description = "Days between two scrubs of each copy of a replicated volume; 0 turns them off",
+                min = "0",
+                max = "365")
+        int scrub_days() default 7;
     }
 
     private final Path permitted;
@@ -292,6 +298,11 @@ public final class Volumes {
     /// How long a copy of a replicated volume may be missing.
     public Duration replaceAfter() {
         return Duration.ofSeconds(config.replace_seconds());
+    }
+
+    /// Between two scrubs of a copy; zero for none.
+    public Duration scrubInterval() {
+        return Duration.ofDays(config.scrub_days());
     }
 
     /// Null while the component spores is not loaded.

@@ -17,6 +17,7 @@ import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
+import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -115,7 +116,11 @@ class CopyAccessTest {
     }
 
     private CopyStore.Lease complete() throws IOException {
-        CopyStore.Lease lease = birch.copies.store.receive(VOLUME, record(BYTES), birch.id.toString());
+        return complete(birch);
+    }
+
+    private CopyStore.Lease complete(Node node) throws IOException {
+        CopyStore.Lease lease = node.copies.store.receive(open(VOLUME, 5, BYTES), record(BYTES), node.id.toString());
         String writer = oak.id.toString();
         Copy.Session session = lease.copy.session();
         session.apply(new Request.Open(VOLUME, 5, writer, 1, BYTES, Request.Completeness.UNCHANGED));
@@ -125,7 +130,7 @@ class CopyAccessTest {
     }
 
     @Test
-    void a_copy_is_deleted_only_when_it_is_closed_no_member_and_another_is_reachable() throws IOException {
+    void a_copy_is_deleted_only_when_it_is_closed_no_member_and_another_one_responds() throws IOException {
         String writer = oak.id.toString();
         var without = new VolumeRecord(6, BYTES, writer, List.of(writer), List.of(writer), 0);
         try (var _ = complete()) {
@@ -139,7 +144,32 @@ class CopyAccessTest {
 
         oak.isUp = true;
         birch.copies.follow(Map.of(VOLUME, without));
+        assertThat(birch.copies.has(VOLUME)).isTrue();
+
+        complete(oak).close();
+        birch.copies.follow(Map.of(VOLUME, without));
         assertThat(birch.copies.store.image(VOLUME).getParent()).doesNotExist();
+    }
+
+    @Test
+    void only_a_member_of_the_volume_gets_its_checksums_and_content() throws IOException {
+        complete().close();
+        byte[] content = new byte[CopyFile.EXTENT];
+        content[0] = 1;
+        int checksum = ChecksumFile.of(content);
+        assertThat(oak.copies.queries.ask(birch.id.toString(), new Request.Fetch(VOLUME, 0, checksum)))
+                .containsInstanceOf(Reply.Content.class);
+        assertThat(ask(oak, birch, new Request.Fetch(VOLUME, 1, checksum))).isEqualTo(new Reply.Differs());
+        for (Request query : List.of(new Request.Fetch(VOLUME, 0, checksum), new Request.ListChecksums(VOLUME, 0, 1))) {
+            assertThat(ask(cedar, birch, query)).isInstanceOf(Reply.Failed.class);
+        }
+        for (Request bad : List.of(
+                new Request.Describe("../db_data"),
+                new Request.Fetch(VOLUME, 2, checksum),
+                new Request.ListChecksums(VOLUME, 1, 2),
+                new Request.ListChecksums("other_data", 0, 1))) {
+            assertThat(ask(oak, birch, bad)).isInstanceOf(Reply.Failed.class);
+        }
     }
 
     @Test
@@ -157,15 +187,16 @@ class CopyAccessTest {
         long[] before;
         try (CopyStore.Lease lease = complete()) {
             var second = new CopyStore(stamps.getParent().getParent(), birch.local);
-            assertThatThrownBy(() -> second.open(VOLUME)).hasMessageContaining("still in use");
+            assertThatThrownBy(() -> second.open(VOLUME, CopyStore.Purpose.READ))
+                    .hasMessageContaining("still in use");
             before = lease.copy.close();
         }
-        try (CopyStore.Lease lease = birch.copies.store.open(VOLUME)) {
+        try (CopyStore.Lease lease = birch.copies.store.open(VOLUME, CopyStore.Purpose.READ)) {
             assertThat(stamps).doesNotExist();
             assertThat(lease.copy.close()).isEqualTo(before);
         }
         Files.delete(stamps);
-        try (CopyStore.Lease lease = birch.copies.store.open(VOLUME)) {
+        try (CopyStore.Lease lease = birch.copies.store.open(VOLUME, CopyStore.Purpose.READ)) {
             assertThat(lease.copy.close())
                     .doesNotContain(before[0])
                     .doesNotHaveDuplicates()
@@ -179,12 +210,7 @@ class CopyAccessTest {
         Files.writeString(birch.copies.store.image(VOLUME).resolveSibling("state"), "5 2 compl");
         assertThat(ask(oak, birch, open(VOLUME, 5, BYTES))).isInstanceOf(Reply.Failed.class);
         assertThat(birch.copies.copies()).isEmpty();
-        assertThat(new ReplicatedHealth(birch.copies)
-                        .look()
-                        .problems()
-                        .getFirst()
-                        .problem())
-                .contains("is damaged");
+        assertThat(birch.problems().getFirst()).contains("is damaged");
     }
 
     /// Stores a record with the signature of a node.
@@ -221,8 +247,8 @@ class CopyAccessTest {
     private static VolumeRecord claim(Node node) throws Exception {
         var volume = new Volume(
                 Volume.Kind.REPLICATED, "data", "/data", false, false, false, Optional.of(Mirroring.DEFAULT));
-        return new VolumeTakeover(node.copies, List::of)
-                .claim(VOLUME, volume, FirstContent.EXT4, () -> true)
+        return new VolumeTakeover(node.copies, List::of, node.volumes.comparison)
+                .claim(VolumeName.parse(VOLUME).orElseThrow(), volume, FirstContent.EXT4, () -> true)
                 .record();
     }
 

@@ -7,7 +7,12 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import network.mycelium.containers.core.mirror.CopyState;
+import network.mycelium.containers.core.mirror.ExtentChecksum;
+import network.mycelium.containers.core.mirror.FlushHistory;
+import network.mycelium.containers.core.mirror.FlushHistory.Position;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -25,8 +30,16 @@ class MirrorCodecTest {
             new Request.Open("db_data", 7, "oak", 2, 1L << 30, Request.Completeness.INCOMPLETE);
     private static final Request WRITE = new Request.Write(4096, new byte[] {1, 2, 3}, 99);
     private static final Reply STAMPS = new Reply.Stamps(new long[] {0, -2});
+    private static final Position POSITION = new Position(7, -3, 12);
+    private static final FlushHistory HISTORY = new FlushHistory(2, List.of(POSITION), new Position(7, -3, 11));
     private static final List<Request> REQUESTS = List.of(
             OPEN,
+            new Request.Open(
+                    "db_data", 7, "oak", 2, 1 << 20, Request.Completeness.COMPLETE, Optional.of(HISTORY), true),
+            new Request.Flush(true, POSITION, HISTORY.acknowledged()),
+            new Request.Describe("db_data"),
+            new Request.ListChecksums("db_data", 64, 32),
+            new Request.Fetch("db_data", 5, -7),
             WRITE,
             new Request.Zero(1L << 39, 1L << 32, -1),
             new Request.Flush(true),
@@ -51,6 +64,10 @@ class MirrorCodecTest {
                 new Reply.Differs(),
                 new Reply.Busy(),
                 new Reply.Rejected(),
+                new Reply.Newer(),
+                new Reply.Report(new CopyState(7, "", 0, true), HISTORY, 1L << 30, true),
+                new Reply.Checksums(List.of(new ExtentChecksum(-1, -2))),
+                new Reply.Content(new byte[] {1}),
                 new Reply.Failed("full"))) {
             assertThat(MirrorCodec.reply(MirrorCodec.encode(reply)))
                     .hasSameClassAs(reply)

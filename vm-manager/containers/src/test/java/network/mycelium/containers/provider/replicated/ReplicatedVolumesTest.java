@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.replicated;
 
+import static network.mycelium.containers.provider.replicated.VolumeCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -20,9 +20,6 @@ import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
 import network.mycelium.containers.secrets.Tool;
 import network.mycelium.containers.volumes.Encryption;
 import network.mycelium.node.command.Access;
-import network.mycelium.node.health.HealthCheck;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,10 +61,6 @@ class ReplicatedVolumesTest {
         return Tool.run(List.of("env", "--chdir=" + attached.directories().get("data"), "sh", "-ec", script));
     }
 
-    private static ConditionFactory await() {
-        return Awaitility.await().atMost(Duration.ofSeconds(90));
-    }
-
     private void assertEqualImages() throws IOException {
         for (Node node : List.of(birch, cedar)) {
             assertThat(Files.mismatch(oak.copies.store.image(VOLUME), node.copies.store.image(VOLUME)))
@@ -91,9 +84,7 @@ class ReplicatedVolumesTest {
             restarted.await();
             assertThatThrownBy(() -> in(first, "echo old >more; sync more")).isInstanceOf(IOException.class);
             first.close();
-            assertThat(new ReplicatedHealth(birch.copies).look().problems())
-                    .extracting(HealthCheck.Problem::problem)
-                    .containsExactly("db_data has 2 of 3 copies in sync: oak is unreachable");
+            assertThat(birch.problems()).containsExactly("db_data has 2 of 3 copies in sync: oak is unreachable");
             oak.connect(true);
             await().until(() -> birch.device().status().current() == 3);
         }
@@ -126,6 +117,16 @@ class ReplicatedVolumesTest {
             assertThat(image.readNBytes(512)).isEqualTo(new byte[512]);
         }
         assertEqualImages();
+    }
+
+    @Test
+    void a_clean_stop_reports_no_failure() throws Exception {
+        start("\"sizeGiB\": 1");
+        AttachedVolumes attached = oak.attach();
+        MirroredDevice device = oak.device();
+        attached.serve(() -> {}).close();
+        attached.close();
+        assertThat(device.status().failure()).isEqualTo("the volume was closed");
     }
 
     @Test
@@ -202,12 +203,7 @@ class ReplicatedVolumesTest {
             birch.connect(false);
             Future<String> waiting = threads.submit(() -> in(attached, "echo 1 >file; sync file"));
             await().until(() -> oak.device().status().stalled().toSeconds() > 6);
-            assertThat(new ReplicatedHealth(oak.copies)
-                            .look()
-                            .problems()
-                            .getFirst()
-                            .problem())
-                    .contains("so synced writes wait");
+            assertThat(oak.problems().getFirst()).contains("so synced writes wait");
             birch.connect(true);
             waiting.get();
 

@@ -211,7 +211,7 @@ class RestoreTest {
         assertThat(load(birch, source(archive(1000)), true)).contains("`volume force db_data birch`");
         assertThat(served(birch)).isEqualTo("old");
 
-        try (var _ = birch.copies.store.open(VOLUME)) {
+        try (var _ = birch.copies.store.open(VOLUME, CopyStore.Purpose.READ)) {
             var record = cluster.record();
             oak.copies.replace(VOLUME, record, record.force(birch.id.toString(), 1L << 30, 1_000));
             assertThatThrownBy(birch::tryAttach).hasMessageContaining("imported data");

@@ -1,6 +1,8 @@
 package network.mycelium.containers.provider.replicated;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
@@ -29,11 +32,13 @@ import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.provider.NodeEnvelopes;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.health.HealthCheck;
 import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.KeyValue;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 
 /// Nodes with real copies and mounts, on a network and a primary spore in memory. Mounting requires root.
 final class VolumeCluster implements AutoCloseable {
@@ -47,10 +52,15 @@ final class VolumeCluster implements AutoCloseable {
         final PeerId id;
         final MemoryHost host;
         final VolumeStore local;
-        final ReplicatedCopies copies;
-        final CopyStreams streams;
-        final ReplicatedVolumes volumes;
+        final Path home;
         final Path runtime;
+        private final NodeEnvelopes envelopes;
+        ReplicatedCopies copies;
+        volatile CopyStreams streams;
+        ReplicatedVolumes volumes;
+        UnmountedVolumes unmounted;
+        VolumeScrubs scrubs;
+        volatile boolean isDrained;
         volatile boolean isUp = true;
         volatile List<PeerId> formerKeys = List.of();
         volatile boolean holdsFence;
@@ -61,44 +71,89 @@ final class VolumeCluster implements AutoCloseable {
             this.name = name;
             byte[] key = new byte[32];
             key[0] = (byte) (nodes.size() + 1);
-            var envelopes = new NodeEnvelopes(new NodeKey(key));
+            envelopes = new NodeEnvelopes(new NodeKey(key));
             id = envelopes.self();
             host = network.host(id);
             local = new VolumeStore(home.resolve("volumes"), 0);
             runtime = home.resolve("run");
+            this.home = home;
+            host.handle(MirrorCodec.PROTOCOL, stream -> streams.handle(stream));
+            start();
+        }
+
+        void start() throws IOException {
             copies = new ReplicatedCopies(
                     home,
                     local,
                     () -> isUp ? spore : null,
                     envelopes,
-                    new StorageNodes(director, identity, id.toString()));
+                    new StorageNodes(director, identity, id.toString()),
+                    host);
             streams = new CopyStreams(copies, identity);
-            host.handle(MirrorCodec.PROTOCOL, streams);
             volumes = new ReplicatedVolumes(
-                    copies,
-                    runtime,
-                    List::of,
-                    host,
-                    sealed,
-                    () -> 1L << 30,
-                    () -> Duration.ofMinutes(10),
-                    (_, _, _) -> {});
+                    copies, runtime, List::of, grace, sealed, () -> 1L << 30, () -> replaceAfter, (_, _, _) -> {});
+            unmounted = new UnmountedVolumes(copies, volumes);
+            scrubs = new VolumeScrubs(copies, () -> Duration.ofDays(7), () -> 1L << 30, () -> now);
+        }
+
+        void stop() throws Exception {
+            unmounted.deactivate();
+            volumes.deactivate();
+            streams.deactivate();
+        }
+
+        /// One pass of each loop.
+        void reconcile() throws Exception {
+            copies.refresh(new VolumeRecords.Listing(Map.of(VOLUME, copies.records.get(VOLUME)), Map.of(), null));
+            unmounted.pass();
+        }
+
+        List<String> problems() throws IOException {
+            return new ReplicatedHealth(copies, unmounted, scrubs)
+                    .look().problems().stream()
+                            .map(HealthCheck.Problem::problem)
+                            .toList();
+        }
+
+        /// One attempt without a file system, which requires no root.
+        AttachedVolumes tryAttachDevice() throws Exception {
+            return volumes.attachDevices(document.deployment(), fence(), (_, image) -> {
+                try (var file = new RandomAccessFile(image.toFile(), "rw")) {
+                    file.setLength(1L << 30);
+                }
+            });
+        }
+
+        AttachedVolumes attachDevice() {
+            return await().ignoreException(WaitingException.class).until(this::tryAttachDevice, Objects::nonNull);
+        }
+
+        /// Writes a byte at the start of an extent, and flushes.
+        void commit(int extent, int value) throws IOException {
+            device().write((long) extent * CopyFile.EXTENT, ByteBuffer.wrap(new byte[] {(byte) value}));
+            device().flush();
+        }
+
+        /// What [#commit] wrote, from this node's image.
+        int stored(int extent) throws IOException {
+            try (var image = new RandomAccessFile(copies.store.image(VOLUME).toFile(), "r")) {
+                image.seek((long) extent * CopyFile.EXTENT);
+                return image.read();
+            }
+        }
+
+        private Fence fence() {
+            nodes.forEach(node -> node.holdsFence = node == this);
+            return Fakes.of(Fence.class, Map.of("left", _ -> Duration.ofSeconds(holdsFence ? 10 : 0)));
         }
 
         /// One attempt, as the reconciler makes it.
         AttachedVolumes tryAttach() throws Exception {
-            nodes.forEach(node -> node.holdsFence = node == this);
-            return volumes.attach(
-                    document.deployment(),
-                    Fakes.of(Fence.class, Map.of("left", _ -> Duration.ofSeconds(holdsFence ? 10 : 0))));
+            return volumes.attach(document.deployment(), fence());
         }
 
         AttachedVolumes attach() {
-            return Awaitility.await()
-                    .atMost(Duration.ofSeconds(90))
-                    .pollInSameThread()
-                    .ignoreException(WaitingException.class)
-                    .until(this::tryAttach, Objects::nonNull);
+            return await().ignoreException(WaitingException.class).until(this::tryAttach, Objects::nonNull);
         }
 
         MirroredDevice device() {
@@ -119,6 +174,9 @@ final class VolumeCluster implements AutoCloseable {
     final Sealed sealed = new Sealed();
     volatile boolean isDeployed = true;
     volatile int replicas = 1;
+    volatile Duration grace = CopyComparison.GRACE;
+    volatile Duration replaceAfter = Duration.ofMinutes(10);
+    volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final MemoryNetwork network = new MemoryNetwork(
             1, new MemoryNetwork.Conditions(Duration.ZERO, Duration.ZERO, 0, 4_000_000_000L, Duration.ofSeconds(2)));
     private final Map<String, KeyValue> keys = new HashMap<>();
@@ -146,7 +204,7 @@ final class VolumeCluster implements AutoCloseable {
                                             node.id.toString(),
                                             node.name,
                                             node.isUp,
-                                            Optional.empty(),
+                                            node.isDrained ? Optional.of(Instant.MAX) : Optional.empty(),
                                             Set.of(),
                                             List.of()))
                                     .toList()));
@@ -162,6 +220,26 @@ final class VolumeCluster implements AutoCloseable {
                 node.host.connect(other.id, other.host.addresses());
             }
         }
+    }
+
+    static ConditionFactory await() {
+        return Awaitility.await().atMost(Duration.ofSeconds(90)).pollInSameThread();
+    }
+
+    /// Runs the loops of the nodes that are up until a condition holds.
+    void reconcileUntil(Callable<Boolean> condition) {
+        await().until(() -> {
+            for (Node node : nodes) {
+                if (node.isUp) {
+                    node.reconcile();
+                }
+            }
+            return condition.call();
+        });
+    }
+
+    void awaitClosed() {
+        await().until(() -> nodes.stream().noneMatch(node -> node.isUp && node.copies.store.isWritten(VOLUME)));
     }
 
     void deploy(String fields) throws Exception {
@@ -226,6 +304,7 @@ final class VolumeCluster implements AutoCloseable {
     @Override
     public void close() throws Exception {
         for (Node node : nodes) {
+            node.unmounted.deactivate();
             node.volumes.deactivate();
         }
         for (Node node : nodes) {

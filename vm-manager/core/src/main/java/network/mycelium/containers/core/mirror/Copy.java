@@ -27,6 +27,7 @@ public final class Copy {
 
     private long[] stamps;
     private volatile Session current;
+    private volatile boolean hasCaughtUp;
 
     /// @param saved what [#close] returned, if nothing was written since
     public Copy(CopyStorage storage, Optional<long[]> saved, RandomGenerator random) throws IOException {
@@ -46,6 +47,10 @@ public final class Copy {
 
     int extents() {
         return (int) (storage.bytes() / extentBytes);
+    }
+
+    FlushHistory history() {
+        return storage.history();
     }
 
     int extentBytes() {
@@ -93,15 +98,39 @@ public final class Copy {
         return Arrays.copyOfRange(stamps, first, first + count);
     }
 
-    synchronized Request.Check check(int extent) throws IOException {
-        return new Request.Check(extent, stamps[extent], hash(extent));
+    /// Whether a writer has brought it up to date since it was opened. Its disk was not restored from a snapshot then.
+    public boolean hasCaughtUp() {
+        return hasCaughtUp;
     }
 
-    synchronized Request.Extent extent(int extent) throws IOException {
+    public synchronized long stamp(int extent) {
+        return stamps[extent];
+    }
+
+    /// Runs an action unless an extent was changed since it had a stamp. No write happens meanwhile.
+    public synchronized void ifUnchanged(int extent, long stamp, Runnable action) {
+        if (stamps[extent] == stamp) {
+            action.run();
+        }
+    }
+
+    /// @return empty while the extent awaits a repair
+    synchronized Optional<Request> check(int extent) throws IOException {
+        byte[] data = content(extent);
+        return storage.isUsable(extent, data)
+                ? Optional.of(new Request.Check(extent, stamps[extent], hash(data)))
+                : Optional.empty();
+    }
+
+    /// @return empty while the extent awaits a repair
+    synchronized Optional<Request> extent(int extent) throws IOException {
         byte[] data = stamps[extent] == 0 ? new byte[0] : content(extent);
+        if (data.length > 0 && !storage.isUsable(extent, data)) {
+            return Optional.empty();
+        }
         boolean isZero =
                 data.length == 0 || (data[0] == 0 && Arrays.equals(data, 1, extentBytes, data, 0, extentBytes - 1));
-        return new Request.Extent(extent, stamps[extent], isZero ? new byte[0] : data);
+        return Optional.of(new Request.Extent(extent, stamps[extent], isZero ? new byte[0] : data));
     }
 
     private byte[] content(int extent) throws IOException {
@@ -110,9 +139,9 @@ public final class Copy {
         return data;
     }
 
-    private byte[] hash(int extent) throws IOException {
+    private static byte[] hash(byte[] data) {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(content(extent));
+            return MessageDigest.getInstance("SHA-256").digest(data);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("Every JDK has SHA-256", e);
         }
@@ -171,6 +200,9 @@ public final class Copy {
         public Optional<Reply> apply(Request request) throws IOException {
             boolean syncs = (request instanceof Request.Flush flush && flush.durable())
                     || (request instanceof Request.Open open && open.completeness() == Request.Completeness.COMPLETE);
+            if (request instanceof Request.Flush flush) {
+                advance(flush);
+            }
             if (syncs) {
                 requireCurrent();
                 sync();
@@ -180,6 +212,18 @@ public final class Copy {
                     requireCurrent();
                 }
                 return request instanceof Request.Open open ? open(open) : run(request);
+            }
+        }
+
+        /// A history that outlasts a power cut without its writes is harmless: that flush was not acknowledged.
+        private void advance(Request.Flush flush) throws IOException {
+            synchronized (Copy.this) {
+                requireCurrent();
+                FlushHistory next = storage.history().advance(flush.position(), flush.acknowledged());
+                if (!next.equals(storage.history())) {
+                    storage.advance(next);
+                    hasCaughtUp = true;
+                }
             }
         }
 
@@ -197,17 +241,31 @@ public final class Copy {
             if (open.bytes() <= 0 || open.bytes() % extentBytes != 0) {
                 throw new IOException("invalid volume size " + open.bytes());
             }
+            FlushHistory own = storage.history();
+            FlushHistory theirs = open.history().orElse(FlushHistory.unknown(open.version()));
+            if (state.complete() && !theirs.covers(own)) {
+                if (theirs.isBehind(own)) {
+                    return Optional.of(new Reply.Newer());
+                }
+                throw new IOException("its copy has acknowledged writes that the writer lacks");
+            }
             current = this;
             if (open.bytes() > storage.bytes()) {
                 storage.grow(open.bytes());
                 stamps = Arrays.copyOf(stamps, extents());
             }
             boolean complete = switch (open.completeness()) {
-                case UNCHANGED -> state.complete();
+                // A copy whose disk went back in time is no image of the volume while it catches up.
+                case UNCHANGED -> state.complete() && own.covers(theirs);
                 case INCOMPLETE -> false;
                 case COMPLETE -> true;
             };
-            storage.state(new CopyState(open.version(), open.writer(), open.serial(), complete));
+            boolean joins = open.completeness() == Request.Completeness.COMPLETE;
+            FlushHistory rest = theirs.covers(own) ? own : FlushHistory.unknown(0);
+            storage.state(
+                    new CopyState(open.version(), open.writer(), open.serial(), complete),
+                    joins || open.history().isEmpty() ? theirs : rest);
+            hasCaughtUp |= joins;
             return DONE;
         }
 
@@ -228,13 +286,14 @@ public final class Copy {
                 }
                 case Request.Check(int extent, long stamp, byte[] hash) -> {
                     requireRange(extent, 1, extents());
-                    if (!Arrays.equals(hash, hash(extent))) {
+                    if (!Arrays.equals(hash, hash(content(extent)))) {
                         return Optional.of(new Reply.Differs());
                     }
                     stamps[extent] = stamp;
                 }
                 case Request.Extent extent -> replace(extent);
                 case Request.Flush _, Request.Open _ -> {}
+                case Request.Query _ -> throw new IOException("a query must be the first request of its stream");
             }
             return DONE;
         }

@@ -2,6 +2,7 @@ package network.mycelium.containers.core.mirror;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -10,6 +11,17 @@ import java.util.Set;
 /// @param eligible the nodes that could run the deployment now, the best place for a new copy first
 /// @param selected those that the deployment's placement permits, also if they are unreachable or in maintenance
 public record CopyNodes(List<String> eligible, Set<String> selected, Set<String> reachable) {
+    /// Whether a writer could improve a volume: rebuild a member, add one or drop one.
+    ///
+    /// @param record names the node that would write
+    /// @param current the members that are in sync and respond
+    public boolean needsWriter(VolumeRecord record, int copies, Set<String> current) {
+        Set<String> lagging = new HashSet<>(record.members());
+        lagging.removeAll(current);
+        return lagging.stream().anyMatch(reachable::contains)
+                || !members(record, copies, current, lagging).equals(record.members());
+    }
+
     /// The members that a volume should have next. A copy is dropped only when enough others are current.
     ///
     /// @param current the writer, and the members that are in sync and connected

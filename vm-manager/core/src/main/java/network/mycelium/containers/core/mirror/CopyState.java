@@ -11,7 +11,7 @@ public record CopyState(long version, String writer, long serial, boolean comple
     public static final CopyState NEW = new CopyState(0, "", 0, false);
 
     /// The serial keeps a delayed connection from displacing the same writer's newer one.
-    boolean admits(Request.Open open) {
+    public boolean admits(Request.Open open) {
         return open.version() > version
                 || (open.version() == version && open.writer().equals(writer) && open.serial() > serial);
     }

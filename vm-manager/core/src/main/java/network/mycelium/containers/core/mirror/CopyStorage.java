@@ -28,6 +28,14 @@ public interface CopyStorage {
 
     CopyState state();
 
-    /// Replaces the state, atomically and durably.
-    void state(CopyState next) throws IOException;
+    FlushHistory history();
+
+    /// Replaces the history and then the state, each atomically and durably.
+    void state(CopyState next, FlushHistory history) throws IOException;
+
+    /// Replaces the history atomically. The next [#sync] makes it durable.
+    void advance(FlushHistory next) throws IOException;
+
+    /// Whether an extent that was just read may be given to another copy. False while it awaits a repair.
+    boolean isUsable(int extent, byte[] content);
 }

@@ -1,10 +1,13 @@
 package network.mycelium.containers.core.mirror;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 import network.mycelium.support.deadline.DelayTracker;
 import network.mycelium.support.rate.Backoff;
+import network.mycelium.support.rate.TokenBucket;
 
 /// The writer's connection to one other copy. Times are in milliseconds.
 final class Follower {
@@ -32,6 +35,8 @@ final class Follower {
     private static final int MARK = 512 << 10;
 
     private static final int WINDOW = 4 << 20;
+    private static final int REBUILD_WINDOW = 3;
+    private static final long OPEN_TIMEOUT = 10_000;
     /// What a request costs beside its data.
     private static final int OVERHEAD = 256;
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(4));
@@ -89,6 +94,12 @@ final class Follower {
         return Math.clamp(3 * delays.bound(now), MIN_SILENCE, MAX_SILENCE);
     }
 
+    boolean isOverdue(boolean isReachable, long now) {
+        return phase != Phase.DOWN
+                && (owesReply() || !isReachable)
+                && now - heard >= Math.max(timeout(now), phase == Phase.OPENING ? OPEN_TIMEOUT : 0);
+    }
+
     void replied(long now) {
         // An opening includes the dial, and may wait for the component to load.
         if (phase != Phase.OPENING && owesReply()) {
@@ -134,6 +145,27 @@ final class Follower {
         written += bytes + OVERHEAD;
         if (written - marked >= MARK) {
             ask(new Request.Flush(false), 0, false, now);
+        }
+    }
+
+    /// Sends the next requests of its rebuild, if it has one.
+    ///
+    /// @throws IOException if the writer's disk fails
+    void rebuild(Optional<TokenBucket> throttle, long now) throws IOException {
+        while (phase == Phase.REBUILDING
+                && rebuild.unanswered() < REBUILD_WINDOW
+                && throttle.filter(bucket -> bucket.delay(0, now) > 0).isEmpty()) {
+            Optional<Request> next = rebuild.next();
+            if (next.isEmpty()) {
+                break;
+            }
+            throttle.ifPresent(bucket -> bucket.take(rebuild.cost(next.get()), now));
+            ask(next.get(), 0, false, now);
+        }
+        if (phase == Phase.REBUILDING && rebuild.isDone()) {
+            phase = Phase.SETTLING;
+            rebuild = null;
+            ask(new Request.Flush(true), 0, true, now);
         }
     }
 

@@ -23,27 +23,24 @@ final class Rebuild {
         this.source = source;
     }
 
-    /// The next request; empty while replies must arrive first. Stamps come first, so that [#bytesLeft] is known early.
+    /// The next request; empty while replies must arrive first, or the source awaits a repair. Stamps come first, so
+    /// that [#bytesLeft] is known early.
     Optional<Request> next() throws IOException {
-        Request request;
+        Optional<Request> request;
         if (listed == null && compared < source.extents()) {
             listed = source.stamps(compared, Math.min(Copy.MAX_STAMPS, source.extents() - compared));
-            request = new Request.ListStamps(compared, listed.length);
+            request = Optional.of(new Request.ListStamps(compared, listed.length));
         } else if (!unsent.isEmpty()) {
-            request = source.extent(take(unsent));
+            request = source.extent(unsent.length() - 1);
+            request.ifPresent(_ -> unsent.clear(unsent.length() - 1));
         } else if (!unchecked.isEmpty()) {
-            request = source.check(take(unchecked));
+            request = source.check(unchecked.length() - 1);
+            request.ifPresent(_ -> unchecked.clear(unchecked.length() - 1));
         } else {
             return Optional.empty();
         }
-        unanswered++;
-        return Optional.of(request);
-    }
-
-    private static int take(BitSet extents) {
-        int extent = extents.previousSetBit(extents.length());
-        extents.clear(extent);
-        return extent;
+        request.ifPresent(_ -> unanswered++);
+        return request;
     }
 
     /// @return false if the reply does not fit the request

@@ -30,7 +30,9 @@ public final class VolumeWriter {
 
     /// @param rebuildRate bytes per second for the copies that are out of sync
     /// @param replaceMillis how long a copy may be missing before another node gets one
-    public record Options(String volume, int copies, int minCopies, long rebuildRate, long replaceMillis) {}
+    /// @param isIdle whether it only rebuilds copies, while nothing mounts the volume
+    public record Options(
+            String volume, int copies, int minCopies, long rebuildRate, long replaceMillis, boolean isIdle) {}
 
     /// How another member stands.
     ///
@@ -42,9 +44,6 @@ public final class VolumeWriter {
     /// A tick that comes later than this shows a pause of this process.
     private static final long TICK = 1_250;
 
-    private static final long OPEN_TIMEOUT = 10_000;
-    private static final int REBUILD_WINDOW = 3;
-
     private final Options options;
     private final Copy copy;
     private final Copy.Session local;
@@ -52,6 +51,7 @@ public final class VolumeWriter {
     private final LongSupplier clock;
     private final RandomGenerator random;
     private final TokenBucket throttle;
+    private final WriterHistory history;
     private final Map<String, Follower> followers = new LinkedHashMap<>();
     private VolumeRecord record;
     /// The change whose outcome is unknown; null if there is none.
@@ -64,9 +64,7 @@ public final class VolumeWriter {
     private long serial;
     private long ticked;
     private boolean isDirty = true;
-    private long flushes;
     private long synced;
-    private long acknowledged;
 
     /// @param record as this node has just committed it, with itself as the writer
     /// @param clock monotonic, in milliseconds
@@ -89,30 +87,45 @@ public final class VolumeWriter {
         this.random = random;
         this.ticked = clock.getAsLong();
         this.throttle = new TokenBucket(options.rebuildRate, options.rebuildRate / 4.0, TimeUnit.MILLISECONDS, ticked);
-        apply(open(Completeness.UNCHANGED));
+        this.history = new WriterHistory(copy.history(), record.version(), random.nextLong());
+        apply(open(record.writer(), Completeness.UNCHANGED));
         follow(false);
     }
 
-    /// For reads, and for the durable [Request.Flush] between [#flush] and [#synced]. Both need no lock.
+    /// For reads, and for the request of [#flush]. Both need no lock.
     public Copy.Session local() {
         return local;
     }
 
-    private Request.Open open(Completeness completeness) {
+    private Request.Open open(String peer, Completeness completeness) {
+        Optional<FlushHistory> known = Optional.of(history.of(peer, completeness));
+        long version = record.version();
         return new Request.Open(
-                options.volume, record.version(), record.writer(), ++serial, record.bytes(), completeness);
+                options.volume,
+                version,
+                record.writer(),
+                ++serial,
+                record.bytes(),
+                completeness,
+                known,
+                options.isIdle);
     }
 
     private void apply(Request request) throws IOException {
+        tryApply(request);
         throwIfFailed();
+    }
+
+    /// @return false if the writer has stopped
+    private boolean tryApply(Request request) {
         try {
-            if (local.apply(request).filter(Reply.Rejected.class::isInstance).isPresent()) {
+            if (failure.isEmpty() && !(local.apply(request).orElse(new Reply.Done()) instanceof Reply.Done)) {
                 stop("another node has opened the volume");
             }
         } catch (IOException e) {
             diskFailed(e);
         }
-        throwIfFailed();
+        return failure.isEmpty();
     }
 
     /// @throws IOException if the writer has stopped, with the reason
@@ -147,18 +160,18 @@ public final class VolumeWriter {
         return followers.values().stream().anyMatch(Follower::isCongested);
     }
 
-    /// Starts a flush. The caller syncs the local copy, calls [#synced], and waits for [#acknowledged].
+    /// Starts a flush. The caller applies it to the local copy, calls [#synced], and waits for [#acknowledged].
     ///
-    /// @return the flush's number
-    public long flush() throws IOException {
+    /// @return its position has the flush's number
+    public Request.Flush flush() throws IOException {
         throwIfFailed();
         if (isDirty) {
             isDirty = false;
-            flushes++;
+            history.flushes++;
             long now = clock.getAsLong();
-            from(Phase.JOINING).forEach(one -> one.ask(new Request.Flush(true), flushes, false, now));
+            from(Phase.JOINING).forEach(one -> one.ask(history.flush(one.peer), history.flushes, false, now));
         }
-        return flushes;
+        return history.flush(record.writer());
     }
 
     public void synced(long flush) {
@@ -168,7 +181,7 @@ public final class VolumeWriter {
 
     /// The number of the last flush that is durable.
     public long acknowledged() {
-        return acknowledged;
+        return history.acknowledged;
     }
 
     private boolean mayBeInSync(String peer) {
@@ -184,7 +197,7 @@ public final class VolumeWriter {
             }
         }
         if (failure.isEmpty() && record.inSync().size() >= options.minCopies) {
-            acknowledged = Math.max(acknowledged, durable);
+            history.acknowledged = Math.max(history.acknowledged, durable);
         }
     }
 
@@ -201,6 +214,7 @@ public final class VolumeWriter {
         switch (reply) {
             case Reply.Busy _ -> one.replied(now);
             case Reply.Failed(String reason) -> one.disconnect(reason, now);
+            case Reply.Newer _ -> stop("another copy has acknowledged writes that this node's copy lacks");
             case Reply.Rejected _ -> {
                 isRejected = true;
                 stop("another node has opened the volume");
@@ -229,7 +243,7 @@ public final class VolumeWriter {
             one.rebuild = new Rebuild(copy);
         } else if (one.phase == Phase.SETTLING) {
             one.phase = Phase.JOINING;
-            one.ask(open(Completeness.COMPLETE), flushes, true, now);
+            one.ask(open(one.peer, Completeness.COMPLETE), history.flushes, true, now);
         } else {
             one.becomeCurrent();
             propose(now);
@@ -239,24 +253,9 @@ public final class VolumeWriter {
     private void rebuild(Follower one, long now) {
         try {
             // Flushes wait for a copy that is in sync, so its comparison is not throttled.
-            boolean isUrgent = mayBeInSync(one.peer);
-            while (one.phase == Phase.REBUILDING
-                    && one.rebuild.unanswered() < REBUILD_WINDOW
-                    && (isUrgent || throttle.delay(0, now) == 0)) {
-                Optional<Request> next = one.rebuild.next();
-                if (next.isEmpty()) {
-                    break;
-                }
-                throttle.take(isUrgent ? 0 : one.rebuild.cost(next.get()), now);
-                one.ask(next.get(), 0, false, now);
-            }
+            one.rebuild(mayBeInSync(one.peer) ? Optional.empty() : Optional.of(throttle), now);
         } catch (IOException e) {
             diskFailed(e);
-        }
-        if (one.phase == Phase.REBUILDING && one.rebuild.isDone()) {
-            one.phase = Phase.SETTLING;
-            one.rebuild = null;
-            one.ask(new Request.Flush(true), 0, true, now);
         }
     }
 
@@ -273,16 +272,13 @@ public final class VolumeWriter {
             distrustRecord();
             return;
         }
-        try {
-            // Each copy learns each version, so that it can expose a record that was restored from a backup.
-            apply(open(Completeness.UNCHANGED));
-        } catch (IOException _) {
-            // The failure is recorded, and every caller gets it.
+        // Each copy learns each version, so that it can expose a record that was restored from a backup.
+        if (!tryApply(open(record.writer(), Completeness.UNCHANGED))) {
             return;
         }
         follow(true);
         long now = clock.getAsLong();
-        from(Phase.OPENING).forEach(one -> one.ask(open(completeness(one)), 0, false, now));
+        from(Phase.OPENING).forEach(one -> one.ask(open(one.peer, completeness(one)), 0, false, now));
         tick(nodes);
     }
 
@@ -319,30 +315,31 @@ public final class VolumeWriter {
             if (pause > 0) {
                 one.paused(pause, now);
             }
-            boolean isAwaited = one.owesReply() || !nodes.reachable().contains(one.peer);
             if (one.phase == Phase.DOWN && now >= one.retryAt) {
                 one.phase = Phase.OPENING;
                 one.connection = ++serial;
-                one.ask(open(completeness(one)), 0, true, now);
-            } else if (one.phase != Phase.DOWN
-                    && isAwaited
-                    && now - one.heard >= Math.max(one.timeout(now), one.phase == Phase.OPENING ? OPEN_TIMEOUT : 0)) {
+                one.ask(open(one.peer, completeness(one)), 0, true, now);
+            } else if (one.isOverdue(nodes.reachable().contains(one.peer), now)) {
                 one.timedOut(now);
             }
             rebuild(one, now);
         }
         propose(now);
         acknowledge();
+        history.announcement()
+                .filter(this::tryApply)
+                .ifPresent(flush -> from(Phase.JOINING).forEach(one -> one.ask(flush, 0, false, now)));
     }
 
     /// Whether a flush or a rebuild is in progress.
     public boolean isBusy() {
-        return acknowledged < flushes || followers.values().stream().anyMatch(one -> one.phase == Phase.REBUILDING);
+        return history.acknowledged < history.flushes
+                || followers.values().stream().anyMatch(one -> one.phase == Phase.REBUILDING);
     }
 
     private void propose(long now) {
         if (proposal == null && failure.isEmpty()) {
-            new RecordChange(options, nodes, flushes, now)
+            new RecordChange(options, nodes, history.flushes, now)
                     .of(record, followers.values())
                     .ifPresent(this::commit);
         }

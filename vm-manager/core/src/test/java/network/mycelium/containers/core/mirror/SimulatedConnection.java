@@ -83,7 +83,7 @@ final class SimulatedConnection {
     }
 
     private void reply(Reply reply) {
-        ended = reply instanceof Reply.Failed || reply instanceof Reply.Rejected;
+        ended = reply instanceof Reply.Failed || reply instanceof Reply.Rejected || reply instanceof Reply.Newer;
         transmit(1, to.machine, from.machine, () -> {
             if (from.writer == writer) {
                 writer.received(number, reply);

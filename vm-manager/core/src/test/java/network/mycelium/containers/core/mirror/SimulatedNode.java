@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.mycelium.simulation.Machine;
 
 /// A node with a copy. It becomes the writer whenever it is told to, without a fencing lease, so writers overlap.
@@ -24,6 +26,9 @@ final class SimulatedNode implements VolumeWriter.Ports {
     /// Orders all writes: the version at the takeover, and a counter.
     private long position;
 
+    private SimulatedStorage snapshot;
+    private boolean wasRestored;
+
     SimulatedStorage storage;
     Copy copy;
     /// Null if it was not the writer since its boot.
@@ -34,6 +39,7 @@ final class SimulatedNode implements VolumeWriter.Ports {
         this.name = Integer.toString(number);
         this.storage = new SimulatedStorage(volume.random);
         this.machine = new Machine(volume.simulation, number, this::boot, () -> {
+            wasRestored = isRestored();
             storage.cutPower();
             writer = null;
             copy = null;
@@ -73,13 +79,65 @@ final class SimulatedNode implements VolumeWriter.Ports {
         savedStamps = Optional.empty();
     }
 
+    void snapshotDisk() {
+        if (!isRestored()) {
+            snapshot = storage.snapshot();
+        }
+    }
+
+    void restoreDisk() {
+        if (snapshot != null) {
+            machine.crash();
+            storage = snapshot.snapshot();
+            savedStamps = Optional.empty();
+            wasRestored = true;
+        }
+    }
+
+    /// Whether its disk went back in time, and no writer has brought it up to date since.
+    boolean isRestored() {
+        return wasRestored && (copy == null || !copy.hasCaughtUp());
+    }
+
+    Survey survey() {
+        Map<String, Reply.Report> reports = new HashMap<>();
+        Set<String> silent = new HashSet<>();
+        for (SimulatedNode node : volume.nodes) {
+            if (node.machine.isUp()) {
+                SimulatedStorage disk = node.storage;
+                reports.put(node.name, new Reply.Report(disk.state(), disk.history(), disk.bytes(), node.isWriting()));
+            } else {
+                silent.add(node.name);
+            }
+        }
+        return new Survey(volume.record, name, reports, silent);
+    }
+
     boolean isWriting() {
         return writer != null && writer.failure().isEmpty();
     }
 
     void takeOver() {
+        if (!machine.isUp()) {
+            return;
+        }
+        Survey survey = survey();
+        Optional<VolumeRecord> correction = survey.correction(_ -> !copy.hasCaughtUp());
+        if (correction.isPresent()) {
+            volume.compareAndSet(survey.record(), correction.get());
+            // No copy tells a writer of this change. The end of its fencing lease stops it.
+            volume.leaseEnded = volume.record.version();
+            volume.nodes.stream().filter(SimulatedNode::isWriting).forEach(one -> one.writer.stop("lease ended"));
+        } else if (copy.hasCaughtUp()
+                || survey.awaited(volume.known().reachable()).isEmpty()) {
+            takeOverBlindly();
+        }
+    }
+
+    /// As when no other copy responds in time.
+    void takeOverBlindly() {
         VolumeRecord read = volume.record;
-        if (!machine.isUp() || !read.permits(name, storage.state())) {
+        if (!read.permits(name, storage.state())) {
             return;
         }
         if (writer != null) {
@@ -93,7 +151,8 @@ final class SimulatedNode implements VolumeWriter.Ports {
     }
 
     private void begin(VolumeRecord record) {
-        if (!storage.state().admits(new Request.Open("", record.version(), name, 1, 0, null))) {
+        if (record.version() < volume.leaseEnded
+                || !storage.state().admits(new Request.Open("", record.version(), name, 1, 0, null))) {
             return;
         }
         flushes.clear();
@@ -140,18 +199,18 @@ final class SimulatedNode implements VolumeWriter.Ports {
         try {
             // The application relies on what it has read, also if an earlier writer never flushed that.
             flushing.local().read(0, ByteBuffer.allocate(0));
-            long number = flushing.flush();
-            flushes.add(new Flush(number, position, storage.content()));
-            machine.after(volume.random.nextInt(3_000), () -> sync(flushing, number));
+            Request.Flush flush = flushing.flush();
+            flushes.add(new Flush(flush.position().flush(), position, storage.content()));
+            machine.after(volume.random.nextInt(3_000), () -> sync(flushing, flush));
         } catch (IOException e) {
             flushing.diskFailed(e);
         }
     }
 
-    private void sync(VolumeWriter flushing, long number) {
+    private void sync(VolumeWriter flushing, Request.Flush flush) {
         try {
-            flushing.local().apply(new Request.Flush(true));
-            flushing.synced(number);
+            flushing.local().apply(flush);
+            flushing.synced(flush.position().flush());
         } catch (IOException e) {
             flushing.diskFailed(e);
         }
@@ -187,7 +246,11 @@ final class SimulatedNode implements VolumeWriter.Ports {
         VolumeWriter proposer = writer;
         // The request arrives also if this node crashes meanwhile.
         long delay = volume.storeDelay();
-        volume.simulation.after(delay, () -> volume.compareAndSet(expected, next));
+        volume.pendingCommits++;
+        volume.simulation.after(delay, () -> {
+            volume.pendingCommits--;
+            volume.compareAndSet(expected, next);
+        });
         machine.after(delay + volume.storeDelay(), () -> {
             if (proposer == writer) {
                 proposer.committed(volume.record);

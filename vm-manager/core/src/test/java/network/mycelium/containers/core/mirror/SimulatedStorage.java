@@ -18,10 +18,13 @@ final class SimulatedStorage implements CopyStorage {
     /// What a power cut could leave in each sector; the last one is what reads return.
     private final List<List<Long>> sectors = new ArrayList<>();
     private CopyState state = CopyState.NEW;
+    private FlushHistory history = FlushHistory.unknown(0);
+    private FlushHistory syncedHistory = history;
 
     boolean isFull;
     boolean syncFails;
     int extentsRead;
+    int damagedExtent = -1;
 
     SimulatedStorage(Random random) {
         this.random = random;
@@ -38,6 +41,18 @@ final class SimulatedStorage implements CopyStorage {
 
     void cutPower() {
         sectors.replaceAll(all -> new ArrayList<>(List.of(all.get(random.nextInt(all.size())))));
+        history = random.nextBoolean() ? history : syncedHistory;
+        syncedHistory = history;
+    }
+
+    /// What a hypervisor saves of a running host.
+    SimulatedStorage snapshot() {
+        var copy = new SimulatedStorage(random);
+        IntStream.range(0, SECTORS).forEach(i -> copy.sectors.set(i, new ArrayList<>(sectors.get(i))));
+        copy.state(state, syncedHistory);
+        copy.history = history;
+        copy.cutPower();
+        return copy;
     }
 
     @Override
@@ -94,6 +109,7 @@ final class SimulatedStorage implements CopyStorage {
             throw new IOException("Input/output error");
         }
         sectors.forEach(all -> all.subList(0, all.size() - 1).clear());
+        syncedHistory = history;
     }
 
     @Override
@@ -102,7 +118,24 @@ final class SimulatedStorage implements CopyStorage {
     }
 
     @Override
-    public void state(CopyState next) {
+    public FlushHistory history() {
+        return history;
+    }
+
+    @Override
+    public void state(CopyState next, FlushHistory nextHistory) {
         state = next;
+        history = nextHistory;
+        syncedHistory = nextHistory;
+    }
+
+    @Override
+    public void advance(FlushHistory next) {
+        history = next;
+    }
+
+    @Override
+    public boolean isUsable(int extent, byte[] content) {
+        return extent != damagedExtent;
     }
 }

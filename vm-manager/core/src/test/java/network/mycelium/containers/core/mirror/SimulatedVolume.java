@@ -37,22 +37,27 @@ final class SimulatedVolume {
     boolean isFaulty;
     int acknowledgements;
     int extentsSent;
+    int pendingCommits;
+    /// Nodes that took over before this version have lost their fencing lease.
+    long leaseEnded;
 
     /// Node 1 creates the volume, and becomes its writer.
     SimulatedVolume(long seed, int size, int copies, int minCopies) {
         simulation = new Simulation(seed);
         random = simulation.random();
         links = new Links(simulation, Links.Conditions.LOCAL);
-        options = new VolumeWriter.Options("db_data", copies, minCopies, 2 * SimulatedStorage.EXTENT, 60_000);
+        options = new VolumeWriter.Options("db_data", copies, minCopies, 2 * SimulatedStorage.EXTENT, 60_000, false);
         IntStream.rangeClosed(1, size).forEach(number -> nodes.add(new SimulatedNode(this, number)));
         List<Machine> machines = nodes.stream().map(node -> node.machine).toList();
         faults = new Faults(simulation, links, machines, Integer::valueOf)
                 .action("takeover", words -> node(words.getFirst()).takeOver())
                 .action("shutdown", words -> node(words.getFirst()).shutDown())
                 .action("wipe", words -> wipe(node(words.getFirst())))
+                .action("snapshot", words -> node(words.getFirst()).snapshotDisk())
+                .action("restore", words -> restore(node(words.getFirst())))
                 .action("disk", words -> disk(node(words.getFirst()), words.get(1)));
         machines.forEach(Machine::start);
-        node(1).storage.state(new CopyState(0, "", 0, true));
+        node(1).storage.state(new CopyState(0, "", 0, true), FlushHistory.unknown(0));
         record = VolumeRecord.NONE.create("1", SimulatedStorage.BYTES);
         node(1).takeOver();
         run(2);
@@ -72,11 +77,27 @@ final class SimulatedVolume {
     }
 
     /// The guarantee ends with the last in-sync copy, so one that is sure to stay must remain.
+    private boolean isIntact(SimulatedNode node) {
+        return record.permits(node.name, node.storage.state())
+                && !node.isRestored()
+                && nodes.stream().noneMatch(one -> one.writer != null && one.writer.isCommitting())
+                && pendingCommits == 0;
+    }
+
     private void wipe(SimulatedNode node) {
         if (!node.name.equals(record.writer())
-                && record.permits(record.writer(), node(record.writer()).storage.state())
-                && nodes.stream().noneMatch(one -> one.writer != null && one.writer.isCommitting())) {
+                && isIntact(node(record.writer()))
+                && nodes.stream().noneMatch(SimulatedNode::isRestored)) {
             node.replaceDisk();
+        }
+    }
+
+    /// One disk at a time, and also the writer's.
+    private void restore(SimulatedNode node) {
+        if (nodes.stream().noneMatch(one -> one.isRestored() && record.inSync().contains(one.name))
+                && record.inSync().size() > 1
+                && record.inSync().stream().map(this::node).allMatch(this::isIntact)) {
+            node.restoreDisk();
         }
     }
 
@@ -117,7 +138,8 @@ final class SimulatedVolume {
     void check() {
         for (String name : record.inSync()) {
             SimulatedStorage storage = node(name).storage;
-            if (storage.state().complete()) {
+            if (storage.state().complete()
+                    && (!node(name).isRestored() || node(name).isWriting())) {
                 promises.values().forEach(promise -> check(name, storage, promise));
             }
         }

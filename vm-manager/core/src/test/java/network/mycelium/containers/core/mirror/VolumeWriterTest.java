@@ -207,11 +207,26 @@ class VolumeWriterTest {
         volume.faults.healAll();
 
         assertThat(backup.permits("2", volume.node(2).storage.state())).isFalse();
-        volume.node(3).takeOver();
+        volume.node(3).takeOverBlindly();
         volume.run(5);
 
         assertThat(volume.record.inSync()).isEmpty();
         assertThat(volume.node(2).storage.content()).isEqualTo(latest);
+    }
+
+    @Test
+    void a_rebuild_does_not_pass_on_an_extent_that_awaits_its_repair() {
+        fill();
+        volume.node(3).replaceDisk();
+        volume.node(1).storage.damagedExtent = 2;
+        assertThat(commits(1, 0, 1, 4)).isTrue();
+        volume.node(3).machine.start();
+        volume.run(30);
+        assertThat(volume.node(3).storage.content()[8]).isZero();
+        assertInSync("1", "2");
+        volume.node(1).storage.damagedExtent = -1;
+        volume.run(10);
+        assertInSync("1", "2", "3");
     }
 
     @Test
