@@ -70,7 +70,16 @@ class KubernetesWorkloadsIT {
             awaitOutput("get pod as-root -o yaml", "must not run as root");
 
             run("rollout status statefulset/db" + TIMEOUT);
-            shell("db-1", "echo kept >/data/file; touch /tmp/scratch");
+            assertThat(shell("db-1", "echo kept >/data/file; touch /tmp/scratch; grep ' /tmp ' /proc/self/mountinfo"))
+                    .contains("/scratch/scratch ");
+            assertThat(Long.parseLong(shell("db-1", "df -Pm /data | awk 'NR == 2 {print $2}'")))
+                    .isBetween(900L, 1024L);
+            run("patch pvc data-db-0 -p {\"spec\":{\"resources\":{\"requests\":{\"storage\":\"20Gi\"}}}}");
+            awaitOutput("get pvc data-db-0 -o jsonpath={.status.capacity.storage}", "20Gi");
+            run("rollout status statefulset/db" + TIMEOUT);
+            assertThat(Long.parseLong(shell("db-0", "df -Pm /data | awk 'NR == 2 {print $2}'")))
+                    .isGreaterThan(19_000);
+            shell("db-1", "touch /tmp/scratch");
             run("delete pod db-1" + TIMEOUT);
             awaitOutput("get pod db-1", "1/1");
             assertThat(shell("db-1", "hostname -f; cat /data/file; ls /tmp"))

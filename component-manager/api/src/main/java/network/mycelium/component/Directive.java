@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding;
 
 /// What the network wants to run where, signed by those who may say so. There is one for a component, and one for each
@@ -274,7 +275,8 @@ public record Directive(
     ///
     /// @param homes the first owner of each replica's data, or the one that an operator chose; set
     /// when it is signed
-    public record State(Kind kind, List<Home> homes) {
+    /// @param shared what it mounts that other instances can mount too; absent if the directive does not say
+    public record State(Kind kind, List<Home> homes, Optional<List<SharedData>> shared) {
         /// Of a directive that does not say. The component decides.
         public static final State UNDECLARED = of(Kind.UNDECLARED);
 
@@ -296,6 +298,17 @@ public record Directive(
 
         public State {
             homes = List.copyOf(homes);
+            shared = shared.map(List::copyOf);
+        }
+
+        /// Without a declaration of shared data.
+        public State(Kind kind, List<Home> homes) {
+            this(kind, homes, Optional.empty());
+        }
+
+        /// The same with other homes.
+        public State with(List<Home> others) {
+            return new State(kind, others, shared);
         }
 
         /// Without homes, as it is given to the director.

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import network.mycelium.component.Directive.Spread;
-import network.mycelium.component.Directive.State;
 import network.mycelium.component.Directive.State.Home;
 
 /// Derives the instances of a directive whose layout is [ReplicaLayout#ORDINALS]. Every node derives the same ones,
@@ -54,7 +53,7 @@ public final class Ordinals {
                 whole.needs(),
                 new Spread(spread.label(), spread.most(), spread.perNode(), ReplicaLayout.ONE_ORDINAL),
                 whole.prefer(),
-                new State(whole.state().kind(), homes));
+                whole.state().with(homes));
     }
 
     /// The key of the signed directive that a directive is, or is derived from.

@@ -1,6 +1,7 @@
 package network.mycelium.containers;
 
 import java.util.List;
+import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// A deployment as this node saw it at one moment. Immutable.
@@ -36,4 +37,12 @@ public interface DeploymentStatus {
     ///
     /// @since 1.1
     String signedDocument();
+
+    /// The sizes of its current local volumes in bytes, by `SOURCE`, or by `SOURCE/ORDINAL` for stateful replicas. A
+    /// volume is missing until its node has created and reported it.
+    ///
+    /// @since 1.2
+    default Map<String, Long> volumeSizes() {
+        return Map.of();
+    }
 }

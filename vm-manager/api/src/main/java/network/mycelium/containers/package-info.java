@@ -4,7 +4,7 @@
 /// is refused if the node lacks the authority or if data would be lost. A bundle that offers them to remote callers
 /// must authenticate those callers itself.
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 package network.mycelium.containers;
 
 import org.osgi.annotation.bundle.Export;

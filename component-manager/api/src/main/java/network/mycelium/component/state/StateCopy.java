@@ -6,7 +6,8 @@ import java.time.Instant;
 ///
 /// @param key the instance that it belongs to, as `COMPONENT/INSTANCE`
 /// @param kind for people, such as `volume` or `disk`
-/// @param name unique among the copies of this kind on the node
+/// @param name unique among the copies of this kind on the node. A host path, which begins with `/`, is listed
+///     once for each instance that has used it
 /// @param bytes disk space that it takes
 /// @param capacity bytes that it can hold; 0 if it has no limit
 /// @param modified when it was last written

@@ -1,5 +1,6 @@
 package network.mycelium.component.state;
 
+import java.io.IOException;
 import java.util.List;
 import network.mycelium.component.Directive;
 import org.osgi.annotation.versioning.ConsumerType;
@@ -22,6 +23,12 @@ public interface StateHolder {
     /// Whether an instance of the component stores state with this holder. Called for directives that do not declare
     /// it, because an older version signed them.
     boolean isStateful(Directive directive);
+
+    /// Called before each listing for an instance that this node had when it started, if its directive declares no
+    /// [shared data][Directive.State#shared]. A host path that the holder lists for it from then on pins it here.
+    ///
+    /// @since 1.3
+    default void adopt(Directive directive) throws IOException {}
 
     /// Whether the places of such an instance are one owner and its standbys, rather than separate replicas.
     default boolean isReplicated(Directive directive) {

@@ -29,6 +29,17 @@ class PlacementDurabilityTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> host_path() {
+        return DurabilityTable.row("host path", SEEDS, seed -> new Deployed(Kind.HOST_PATH, seed));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> host_path_of_an_earlier_release() {
+        return DurabilityTable.row(
+                "undeclared host path", SEEDS, seed -> new Deployed(Kind.UNDECLARED_HOST_PATH, seed));
+    }
+
+    @TestFactory
     Stream<DynamicTest> network_volume() {
         return DurabilityTable.row("network volume", SEEDS, seed -> new Deployed(Kind.NETWORK_VOLUME, seed));
     }
@@ -88,7 +99,7 @@ class PlacementDurabilityTest {
                 case PARTITION -> left.side = 1;
             }
             left.revoked = departure == Departure.REVOKE;
-            mustWait = kind.state == State.Kind.PER_REPLICA
+            mustWait = (kind.state == State.Kind.PER_REPLICA || kind.isPath())
                     && Set.of(Departure.PREEMPTION, Departure.STOP, Departure.DEATH, Departure.REVOKE)
                             .contains(departure);
             if (departure == Departure.RELOAD) {
@@ -111,7 +122,7 @@ class PlacementDurabilityTest {
             if (departure == Departure.MAINTENANCE) {
                 assertThat(left.workload.serving)
                         .as("stays on the drained node")
-                        .isEqualTo(kind == Kind.LOCAL_VOLUME);
+                        .isEqualTo(kind == Kind.LOCAL_VOLUME || kind.isPath());
             }
             network.withdraw("containers/large");
             mustWait = false;

@@ -20,7 +20,6 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.Spread;
-import network.mycelium.component.Directive.State;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.instance.Drain;
 import network.mycelium.component.director.instance.Explanation;
@@ -254,7 +253,7 @@ final class StatefulNetwork {
     /// Signs the workload's directive, as the publisher does.
     void deploy(int count) {
         Node signer = witness();
-        Directive asked = instance("db", count, 1, 200, Map.of(), kind.once).with(State.of(kind.state));
+        Directive asked = instance("db", count, 1, 200, Map.of(), kind.once).with(kind.declared());
         direct(Homes.assign(
                 asked,
                 directives.stream().filter(one -> one.key().equals(KEY)).findFirst(),

@@ -7,12 +7,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.State;
 import network.mycelium.component.director.StatefulNetwork.Node;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateCopy;
@@ -22,9 +24,13 @@ import network.mycelium.component.state.StateUnavailableException;
 /// A model of one node's part of a workload that stores values. It uses the state API as its real counterpart does.
 final class StatefulWorkload implements StateHolder {
     static final long SAVE_MILLIS = 60_000;
+    static final String PATH = "/srv/db";
 
     enum Kind {
         LOCAL_VOLUME(State.Kind.PER_REPLICA, Once.NO, 1),
+        HOST_PATH(State.Kind.PER_REPLICA, Once.NO, 1),
+        /// Signed by a version that did not pin host paths.
+        UNDECLARED_HOST_PATH(State.Kind.NONE, Once.NO, 1),
         NETWORK_VOLUME(State.Kind.NONE, Once.FENCED, 1),
         VM_DISK(State.Kind.PER_REPLICA, Once.NO, 1),
         REPLICATED_VM(State.Kind.REPLICATED, Once.NO, 2);
@@ -38,6 +44,16 @@ final class StatefulWorkload implements StateHolder {
             this.once = once;
             this.places = places;
         }
+
+        boolean isPath() {
+            return this == HOST_PATH || this == UNDECLARED_HOST_PATH;
+        }
+
+        State declared() {
+            return this == HOST_PATH
+                    ? new State(state, List.of(), Optional.of(List.of(new SharedData(PATH, true))))
+                    : State.of(state);
+        }
     }
 
     private final Kind kind;
@@ -45,6 +61,8 @@ final class StatefulWorkload implements StateHolder {
     private final StatefulNetwork network;
     /// Null while this node has no copy.
     Set<String> data;
+    /// What an earlier version wrote to a host path, of which it kept no record. Null if nothing.
+    Set<String> unrecorded;
     /// What an empty start set aside.
     final List<Set<String>> retained = new ArrayList<>();
     boolean serving;
@@ -73,7 +91,22 @@ final class StatefulWorkload implements StateHolder {
         var use = kind == Kind.NETWORK_VOLUME ? StateCopy.Use.CACHE : StateCopy.Use.PRIMARY;
         return data == null || scanning
                 ? List.of()
-                : List.of(new StateCopy(KEY, "volume", "db", data.size(), 0, Instant.ofEpochMilli(writtenMillis), use));
+                : List.of(new StateCopy(
+                        KEY,
+                        "volume",
+                        kind.isPath() ? PATH : "db",
+                        data.size(),
+                        0,
+                        Instant.ofEpochMilli(writtenMillis),
+                        use));
+    }
+
+    @Override
+    public void adopt(Directive directive) {
+        if (unrecorded != null) {
+            inherit(unrecorded, network.now);
+            unrecorded = null;
+        }
     }
 
     @Override
@@ -170,7 +203,7 @@ final class StatefulWorkload implements StateHolder {
             retained.add(data);
             data = null;
         }
-        if (data == null && binding.start() == Start.EXISTING) {
+        if (data == null && binding.start() == Start.EXISTING && !kind.isPath()) {
             throw new StateUnavailableException("its data is missing");
         }
         data = data == null ? new HashSet<>() : data;

@@ -61,6 +61,8 @@ public record Deployment(
     public static final int EVERYWHERE = -1;
 
     public static final String DEFAULT_NAMESPACE = "default";
+    /// The label with the Compose project of a deployment.
+    public static final String PROJECT_LABEL = "com.docker.compose.project";
     /// The longest DNS label.
     private static final int MAX_LABEL = 63;
 
@@ -172,6 +174,11 @@ public record Deployment(
         return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.LOCAL);
     }
 
+    /// Whether each replica writes to a host path, which pins it to its node.
+    public boolean writesHostPath() {
+        return !HostMounts.written(this).isEmpty();
+    }
+
     /// Whether it runs only on nodes that have an in-sync copy of a volume.
     public boolean hasReplicatedVolume() {
         return volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.REPLICATED);
@@ -190,8 +197,12 @@ public record Deployment(
         if (replicas == EVERYWHERE || job.isPresent() || (hasOwnData && !replication.stateful())) {
             return 1;
         }
+        // Compose means one host, so the replicas of a service write to the same path.
+        boolean sharesPath =
+                labels.containsKey(PROJECT_LABEL) && replicas > 1 && !replication.stateful() && writesHostPath();
         boolean usesHost = !driver.isBuiltIn()
-                || volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.HOST && !volume.readOnly())
+                || (!sharesPath
+                        && volumes.stream().anyMatch(volume -> volume.kind() == Volume.Kind.HOST && !volume.readOnly()))
                 || resources.devices().stream().anyMatch(device -> device.startsWith("/"));
         return usesHost && replication.perNode() == 0 ? 1 : asked;
     }

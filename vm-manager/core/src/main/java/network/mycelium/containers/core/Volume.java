@@ -1,6 +1,7 @@
 package network.mycelium.containers.core;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Files that outlive the image, or must not be in it.
 ///
@@ -16,13 +17,40 @@ public record Volume(
         boolean readOnly,
         boolean encrypted,
         boolean shared,
-        Optional<Mirroring> mirroring) {
+        Optional<Mirroring> mirroring,
+        Options options) {
     /// The sources of the replicated volumes that are a VM's disks begin with this. They hold no file system of ours.
     public static final String VM = "vm.";
 
     public static final String VM_DISK = VM + "disk";
     public static final String VM_UEFI = VM + "uefi";
+    /// Stands for the namespace of a shared volume that belongs to none.
+    public static final String GLOBAL = "*";
+
+    private static final String GLOBAL_OWNER = "global.named.volumes";
     private static final String SHARED = ".shared.volumes";
+
+    /// What applies to some kinds only.
+    ///
+    /// @param pin whether a host path may bind its replica to a node; see [HostMounts]
+    /// @param sizeMiB that a local volume has at least; 0 for the node's default
+    /// @param namespace that a shared volume belongs to, or [#GLOBAL]; empty for that of the deployment
+    /// @param onDisk whether a memory volume is on the node's disk instead
+    public record Options(boolean pin, long sizeMiB, String namespace, boolean onDisk) {
+        public static final Options DEFAULT = new Options(true, 0, "", false);
+    }
+
+    /// With the default options.
+    public Volume(
+            Kind kind,
+            String source,
+            String target,
+            boolean readOnly,
+            boolean encrypted,
+            boolean shared,
+            Optional<Mirroring> mirroring) {
+        this(kind, source, target, readOnly, encrypted, shared, mirroring, Options.DEFAULT);
+    }
 
     /// A volume that is not replicated.
     public Volume(Kind kind, String source, String target, boolean readOnly, boolean encrypted, boolean shared) {
@@ -36,7 +64,19 @@ public record Volume(
 
     /// What stands for the deployment in the names of a namespace's shared volumes. No deployment can have this name.
     public static String sharedOwner(String namespace) {
-        return namespace + SHARED;
+        return namespace.equals(GLOBAL) ? GLOBAL_OWNER : namespace + SHARED;
+    }
+
+    /// The inverse of [#sharedOwner]; empty for an instance.
+    public static Optional<String> sharedIn(String owner) {
+        return Stream.of(GLOBAL, owner.split("\\.", 2)[0])
+                .filter(one -> sharedOwner(one).equals(owner))
+                .findFirst();
+    }
+
+    /// The namespace that it belongs to, or [#GLOBAL].
+    public String namespace(Deployment deployment) {
+        return options.namespace.isEmpty() ? deployment.namespace() : options.namespace;
     }
 
     public static String vmDataDisk(String name) {
@@ -45,7 +85,7 @@ public record Volume(
 
     /// The instance that the volume belongs to.
     public String owner(Deployment deployment) {
-        return shared ? sharedOwner(deployment.namespace()) : deployment.instance();
+        return shared ? sharedOwner(namespace(deployment)) : deployment.instance();
     }
 
     public enum Kind {
@@ -63,13 +103,13 @@ public record Volume(
 
     /// The same volume at another target.
     public Volume at(String other) {
-        return new Volume(kind, source, other, readOnly, encrypted, shared, mirroring);
+        return new Volume(kind, source, other, readOnly, encrypted, shared, mirroring, options);
     }
 
     /// The ID of a container is a hash of this text, so that of the other kinds never changes.
     @Override
     public String toString() {
-        return "Volume[kind=%s, source=%s, target=%s, readOnly=%s, encrypted=%s, shared=%s%s]"
+        return "Volume[kind=%s, source=%s, target=%s, readOnly=%s, encrypted=%s, shared=%s%s%s]"
                 .formatted(
                         kind,
                         source,
@@ -77,6 +117,7 @@ public record Volume(
                         readOnly,
                         encrypted,
                         shared,
-                        mirroring.map(one -> ", " + one).orElse(""));
+                        mirroring.map(one -> ", " + one).orElse(""),
+                        options.equals(Options.DEFAULT) ? "" : ", " + options);
     }
 }

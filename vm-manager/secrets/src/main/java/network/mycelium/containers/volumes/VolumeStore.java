@@ -54,14 +54,7 @@ public final class VolumeStore {
 
     private final AtomicLong changes = new AtomicLong();
 
-    private volatile Sizes sizes = (_, usual) -> usual;
-
-    /// Decides the size of each new volume.
-    public interface Sizes {
-        /// @param usual see [#limit]
-        /// @throws IOException if the volume must not be created
-        long of(String name, long usual) throws IOException;
-    }
+    private volatile SizePolicy sizes = (_, usual) -> usual;
 
     /// @param folder in the node home
     /// @param bytes that a new volume takes at most
@@ -75,7 +68,7 @@ public final class VolumeStore {
         bytes = Math.max(most, LEAST_BYTES);
     }
 
-    public void sizes(Sizes policy) {
+    public void sizes(SizePolicy policy) {
         sizes = policy;
     }
 
@@ -83,8 +76,19 @@ public final class VolumeStore {
     ///
     /// @param key 64 bytes, for one that is encrypted
     /// @return the directory that the container is to see
-    public synchronized Path open(String name, Optional<byte[]> key) throws IOException {
+    public Path open(String name, Optional<byte[]> key) throws IOException {
+        return open(name, key, 0);
+    }
+
+    /// The same for a volume that is created with a size, or enlarged to it.
+    ///
+    /// @param requested bytes; 0 for no particular size
+    public synchronized Path open(String name, Optional<byte[]> key, long requested) throws IOException {
         Path volume = folder.resolve(name);
+        long size = Math.min(requested, sizes.most(name));
+        if (Files.exists(volume.resolve(IMAGE)) && Files.size(volume.resolve(IMAGE)) < size) {
+            grow(name, size);
+        }
         Path mounted = volume.resolve(MOUNTED);
         Path data = mounted.resolve(DATA);
         if (Files.exists(volume.resolve(RAW))) {
@@ -94,7 +98,9 @@ public final class VolumeStore {
             Path image = volume.resolve(IMAGE);
             boolean isNew = !Files.exists(image);
             if (isNew) {
-                make(image, key.isPresent(), Math.max(LEAST_BYTES, sizes.of(name, bytes)));
+                // The policy may refuse the volume, whatever its size.
+                long usual = sizes.of(name, bytes);
+                make(image, key.isPresent(), Math.max(LEAST_BYTES, size > 0 ? size : usual));
             } else if (key.isPresent() != Files.exists(volume.resolve(KEY))) {
                 throw new IOException("The volume %s is %sencrypted, and this cannot be changed: use another name"
                         .formatted(name, key.isPresent() ? "not " : ""));

@@ -9,7 +9,8 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.state.StateView;
 
-/// The nodes that have the data of the instances with the layout [ReplicaLayout#TOGETHER].
+/// The nodes that have the data of the instances with the layout [ReplicaLayout#TOGETHER], for directives that do
+/// not declare their shared data. See [SharedDataNodes] for the others.
 final class DataGroups {
     private final StateView state;
 
@@ -19,11 +20,16 @@ final class DataGroups {
     DataGroups(Collection<Directive> instances, StateView state) {
         this.state = state;
         instances.stream()
-                .filter(one -> one.spread().layout() == ReplicaLayout.TOGETHER)
+                .filter(DataGroups::isMember)
                 .forEach(one -> state.bindings(one).stream()
                         .filter(binding -> binding.replica() == 0)
                         .forEach(binding -> owners.computeIfAbsent(group(one), _ -> new HashMap<>())
                                 .put(one.key(), binding.owner())));
+    }
+
+    private static boolean isMember(Directive directive) {
+        return directive.spread().layout() == ReplicaLayout.TOGETHER
+                && directive.state().shared().isEmpty();
     }
 
     private static String group(Directive directive) {
@@ -32,7 +38,7 @@ final class DataGroups {
 
     /// Where the rest of the instance's group has its data; empty if it has none, or the instance is in no group.
     private Set<String> nodes(Directive directive) {
-        if (directive.spread().layout() != ReplicaLayout.TOGETHER) {
+        if (!isMember(directive)) {
             return Set.of();
         }
         Map<String, String> members = new HashMap<>(owners.getOrDefault(group(directive), Map.of()));

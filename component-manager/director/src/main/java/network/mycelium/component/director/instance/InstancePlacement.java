@@ -48,6 +48,7 @@ public final class InstancePlacement {
     private final Set<String> movable = new HashSet<>();
 
     private final DataGroups groups;
+    private final SharedDataNodes shared;
 
     /// Of instances that have stored nothing yet.
     public InstancePlacement(Collection<Directive> instances, Collection<LiveMember> living) {
@@ -67,7 +68,10 @@ public final class InstancePlacement {
                 .toList();
         sites.forEach(site -> byPeer.put(site.member.peer(), site));
         groups = new DataGroups(instances, state);
-        instances.stream().flatMap(one -> Ordinals.expand(one).stream()).forEach(one -> request(one, state));
+        List<Directive> expanded =
+                instances.stream().flatMap(one -> Ordinals.expand(one).stream()).toList();
+        shared = new SharedDataNodes(expanded, state);
+        expanded.forEach(one -> request(one, state));
         Predicate<PlacementRequest> isFirst =
                 wish -> !isMixed || wish.directive.spread().layout() == ReplicaLayout.SPREAD;
         place(isFirst, !isMixed);
@@ -80,10 +84,8 @@ public final class InstancePlacement {
     private void request(Directive directive, StateView state) {
         List<PlacementRequest> siblings = signed.computeIfAbsent(Ordinals.signedKey(directive), _ -> new ArrayList<>());
         Occupancy occupancy = siblings.isEmpty() ? new Occupancy(directive) : siblings.getFirst().occupancy;
-        List<Site> selected = sites.stream()
-                .filter(site -> Placement.mayRun(directive, site.member))
-                .filter(site -> exclusion(directive, site).isEmpty())
-                .toList();
+        List<Site> selected = selected(
+                directive, shared.isTied(directive) && state.pin(directive).isEmpty());
         List<Site> inSync = InSyncSites.of(directive, selected, sites, state);
         var wish =
                 new PlacementRequest(directive, inSync.isEmpty() ? selected : inSync, state.pin(directive), occupancy);
@@ -97,11 +99,31 @@ public final class InstancePlacement {
         wishes.put(directive.key(), wish);
     }
 
-    /// Why the layout of an instance excludes a node; empty if it does not.
+    /// @param follows whether it reads what others write. Then it stays with them on a node in maintenance
+    private List<Site> selected(Directive directive, boolean follows) {
+        List<Site> possible = sites.stream()
+                .filter(site -> exclusion(directive, site).isEmpty())
+                .toList();
+        List<Site> selected = possible.stream()
+                .filter(site -> Placement.mayRun(directive, site.member))
+                .toList();
+        return selected.isEmpty() && follows
+                ? possible.stream()
+                        .filter(site -> site.member.isSelected(directive))
+                        .toList()
+                : selected;
+    }
+
+    private String dataObjection(Directive directive, String peer) {
+        String objection = shared.objection(directive, peer);
+        return objection.isEmpty() ? groups.objection(directive, peer) : objection;
+    }
+
+    /// Why the layout or the data of an instance excludes a node; empty if it does not.
     private String exclusion(Directive directive, Site site) {
         return site.isLegacy() && directive.spread().layout() != ReplicaLayout.SPREAD
                 ? "runs an older version, without stateful replicas and shared volumes"
-                : groups.objection(directive, site.member.peer());
+                : dataObjection(directive, site.member.peer());
     }
 
     /// @param which instances get their nodes
@@ -116,7 +138,8 @@ public final class InstancePlacement {
             List<PlacementRequest> open = alike.stream().filter(which).toList();
             List<ExtraReplicas> extras =
                     withExtras ? alike.stream().map(wish -> wish.extras).toList() : List.of();
-            open.forEach(wish -> wish.keepWithData(byPeer));
+            open.forEach(wish -> wish.keepWithData(
+                    byPeer, peer -> !shared.objection(wish.directive, peer).isEmpty()));
             open.forEach(PlacementRequest::keep);
             extras.forEach(ExtraReplicas::keep);
             inTurn(open, wish -> wish.sites.size() < wish.wanted() && wish.fill());
@@ -190,6 +213,11 @@ public final class InstancePlacement {
     /// Empty if no data binds the instance to nodes.
     Optional<Pin> pin(String key) {
         return Optional.ofNullable(wishes.get(key)).flatMap(wish -> wish.pin);
+    }
+
+    /// Whether an instance mounts shared data that some node has.
+    boolean isTied(Directive directive) {
+        return shared.isTied(directive);
     }
 
     /// Whether nodes that could run an instance have no capacity for it.
@@ -271,7 +299,7 @@ public final class InstancePlacement {
     Optional<String> separation(String key) {
         return Optional.ofNullable(wishes.get(key)).stream()
                 .flatMap(wish -> wish.sites.stream()
-                        .filter(site -> !groups.objection(wish.directive, site.member.peer())
+                        .filter(site -> !dataObjection(wish.directive, site.member.peer())
                                 .isEmpty())
                         .map(site -> "%s has the data of %s, but %s."
                                 .formatted(site.member.member().name(), key, exclusion(wish.directive, site))))

@@ -219,7 +219,8 @@ public final class LocalInstances {
             // What is missing begins at once.
             boolean isMove = pin.isEmpty() && placement.isServed(key);
             // No other node can start what has its data here.
-            boolean isOwner = pin.flatMap(data -> data.ownedBy(view.self())).isPresent();
+            boolean isOwner = pin.flatMap(data -> data.ownedBy(view.self())).isPresent()
+                    || (pin.isEmpty() && placement.isTied(directive));
             if ((!isMaintained || isOwner) && isSteady(key, isMove, view.nowMillis())) {
                 due.remove(key);
                 add(

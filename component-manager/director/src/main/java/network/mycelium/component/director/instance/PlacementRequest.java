@@ -6,11 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.state.Binding;
 import network.mycelium.component.director.state.Pin;
+import network.mycelium.component.state.StateBinding.Start;
 
 /// One instance while places are sought for it. One thread at a time.
 final class PlacementRequest {
@@ -77,12 +79,19 @@ final class PlacementRequest {
 
     /// Places a pinned instance where its data is, also on a node in maintenance or one that is no longer selected. A
     /// replica whose node is missing gets no other.
-    void keepWithData(Map<String, Site> byPeer) {
+    ///
+    /// @param lacksShared whether a node lacks the shared data. A replica that has not started there leaves it
+    void keepWithData(Map<String, Site> byPeer, Predicate<String> lacksShared) {
         if (pin.isEmpty()) {
             return;
         }
         Pin data = pin.get();
         for (Binding binding : data.bindings()) {
+            if (binding.start() == Start.NEW
+                    && !data.copies().containsKey(binding.owner())
+                    && lacksShared.test(binding.owner())) {
+                continue;
+            }
             boolean hasOwner = take(byPeer.get(binding.owner()));
             if (binding.isMoving() && (hasOwner || binding.standbys().contains(binding.target()))) {
                 take(byPeer.get(binding.target()));
@@ -102,6 +111,7 @@ final class PlacementRequest {
                 : data.unbound();
         byPeer.values().stream()
                 .filter(site -> data.unbound() > 0 && site.member.isSelected(directive))
+                .filter(site -> !lacksShared.test(site.member.peer()))
                 .filter(site -> site.isHealthy(key) || data.copies().containsKey(site.member.peer()))
                 .sorted(Comparator.<Site, Boolean>comparing(site -> !site.isHealthy(key))
                         .thenComparing(

@@ -27,15 +27,20 @@ public final class StateHoldings implements MemberHoldings {
         List<Located> all = states.copies();
         return all.stream()
                 .filter(one -> one.peer().equals(member.toString()))
-                .map(one -> "%s %s of %s (%s, %d MiB)%s"
+                .map(one -> "%s %s of %s (%s%s)%s"
                         .formatted(
                                 one.copy().kind(),
                                 one.copy().name(),
                                 one.copy().key(),
                                 one.role().name().toLowerCase(Locale.ROOT),
-                                Math.ceilDiv(one.copy().bytes(), 1 << 20),
+                                size(one.copy()),
                                 loss(one, all)))
                 .toList();
+    }
+
+    /// Nobody measures a host path.
+    private static String size(StateCopy copy) {
+        return copy.name().startsWith("/") ? "" : ", %d MiB".formatted(Math.ceilDiv(copy.bytes(), 1 << 20));
     }
 
     private static boolean isLastInSync(Located held, List<Located> all) {

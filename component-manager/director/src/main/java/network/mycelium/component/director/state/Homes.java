@@ -66,7 +66,7 @@ public final class Homes {
                 }
             }
         }
-        return carried.with(new State(kind, List.copyOf(homes.values())));
+        return carried.with(carried.state().with(List.copyOf(homes.values())));
     }
 
     /// The same for a directive with ordinals, each of which has one home.
@@ -88,7 +88,7 @@ public final class Homes {
                     .homes()
                     .forEach(home -> homes.put(ordinal, renumbered(home, ordinal)));
         });
-        return carried.with(new State(carried.state().kind(), List.copyOf(homes.values())));
+        return carried.with(carried.state().with(List.copyOf(homes.values())));
     }
 
     private static Home renumbered(Home home, int replica) {
@@ -98,20 +98,18 @@ public final class Homes {
     /// A directive that says nothing of state keeps what the one before said.
     public static Directive carried(Directive directive, Optional<Directive> before) {
         State old = before.map(Directive::state).orElse(State.UNDECLARED);
-        Kind kind = directive.state().kind() == Kind.UNDECLARED
-                ? old.kind()
-                : directive.state().kind();
+        State declared = directive.state().kind() == Kind.UNDECLARED ? old : directive.state();
         Map<Integer, Home> homes = new TreeMap<>();
         Stream.concat(old.homes().stream(), directive.state().homes().stream())
                 .forEach(home -> homes.merge(home.replica(), home, (a, b) -> b.generation() > a.generation() ? b : a));
-        return directive.with(new State(kind, List.copyOf(homes.values())));
+        return directive.with(declared.with(List.copyOf(homes.values())));
     }
 
     /// The directive by which an operator has a replica continue on a node.
     ///
     /// @throws IllegalArgumentException if that is not possible
     public static Directive choose(Directive directive, StateView view, int replica, String peer, boolean empty) {
-        if (directive.concernsAll() || directive.state().kind() == Kind.NONE) {
+        if (directive.concernsAll() || (directive.state().kind() == Kind.NONE && !StateView.mayHavePaths(directive))) {
             throw new IllegalArgumentException(directive.key() + " has no data that pins a replica to a node.");
         }
         if (directive.spread().layout() == ReplicaLayout.ORDINALS) {
@@ -123,7 +121,7 @@ public final class Homes {
                     .state()
                     .homes()
                     .getFirst();
-            var chosen = new State(directive.state().kind(), List.of(renumbered(home, replica)));
+            var chosen = chosen(directive, renumbered(home, replica));
             return carried(directive.with(chosen), Optional.of(directive));
         }
         List<Binding> known = view.bindings(directive);
@@ -138,6 +136,14 @@ public final class Homes {
         }
         long generation = known.stream().mapToLong(Binding::generation).max().orElse(0) + 1;
         var home = new Home(replica, peer, generation, empty ? Start.EMPTY : Start.EXISTING);
-        return carried(directive.with(new State(directive.state().kind(), List.of(home))), Optional.of(directive));
+        return carried(directive.with(chosen(directive, home)), Optional.of(directive));
+    }
+
+    /// The choice declares the state that an earlier version did not, if the layout permits that.
+    private static State chosen(Directive directive, Home home) {
+        State state = directive.state();
+        return state.kind() == Kind.NONE && !StateView.isStacked(directive)
+                ? new State(Kind.PER_REPLICA, List.of(home), state.shared())
+                : state.with(List.of(home));
     }
 }

@@ -87,6 +87,16 @@ public final class Ownership {
         Set<String> incomplete = new HashSet<>(awaited.apply(present));
         present.stream().filter(one -> !one.isListed()).forEach(one -> incomplete.add(one.component()));
         unlisted = Set.copyOf(incomplete);
+        for (Directive directive : directives.values()) {
+            if (inherited.contains(directive.key())
+                    && directive.state().shared().isEmpty()) {
+                for (StateHolder holder : present) {
+                    if (holder.component().equals(directive.component())) {
+                        holder.adopt(directive);
+                    }
+                }
+            }
+        }
         inventory.update(now, directives, present);
         listed = present.stream()
                 .map(StateHolder::component)
@@ -206,10 +216,11 @@ public final class Ownership {
     /// Of two nodes that claim the same replica, the one that wrote last wins.
     private Binding claim(Directive directive, Pin pin) throws IOException {
         Instant modified = pin.copies().get(self);
+        int replica = Claims.replica(directive.key(), pin, network);
         var binding = new Binding(
                 directive.key(),
-                Claims.replica(directive.key(), pin, network),
-                0,
+                replica,
+                ledger.view().generation(directive, replica),
                 0,
                 modified == null ? 1 : 2 + modified.getEpochSecond(),
                 self,

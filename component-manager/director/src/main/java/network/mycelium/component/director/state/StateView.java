@@ -4,16 +4,19 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.State.Kind;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.state.InstanceStates.Role;
+import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateCopy;
 
 /// All inventories merged: where the data of each instance is. Immutable.
@@ -24,6 +27,8 @@ public final class StateView {
     private final Map<String, Map<String, Instant>> copies = new HashMap<>();
     private final Map<String, Map<String, Integer>> inSync = new HashMap<>();
     private final Map<String, Inventory> inventories = new TreeMap<>();
+    /// The nodes that list a host path for an instance, by its key.
+    private final Map<String, Set<String>> withPaths = new HashMap<>();
     private final UnaryOperator<String> newest;
 
     /// @param newest gives the present peer id of a node that may have changed its key
@@ -45,6 +50,36 @@ public final class StateView {
                 .filter(copy -> copy.use() == StateCopy.Use.IN_SYNC)
                 .forEach(copy -> inSync.computeIfAbsent(copy.key(), key -> new TreeMap<>())
                         .merge(peer, 1, Integer::sum)));
+        stored().filter(one -> one.copy().use() == StateCopy.Use.PRIMARY
+                        && one.copy().name().startsWith("/"))
+                .forEach(one -> withPaths
+                        .computeIfAbsent(one.copy().key(), _ -> new HashSet<>())
+                        .add(one.peer()));
+    }
+
+    /// A copy, and the peer id of its node.
+    public record Stored(String peer, StateCopy copy) {}
+
+    /// The copies on all nodes.
+    public Stream<Stored> stored() {
+        return inventories.entrySet().stream()
+                .flatMap(one -> one.getValue().allCopies().map(copy -> new Stored(one.getKey(), copy)));
+    }
+
+    /// Whether a directive without state may still write to host paths, which only its nodes can tell.
+    static boolean mayHavePaths(Directive directive) {
+        return directive.state().kind() == Kind.NONE
+                && directive.state().shared().isEmpty();
+    }
+
+    /// Whether it has several nodes with several replicas each. Such a directive cannot declare state.
+    static boolean isStacked(Directive directive) {
+        return directive.spread().layout() == ReplicaLayout.SPREAD
+                && directive.spread().perNode() > 1;
+    }
+
+    private boolean isPinnedByPaths(Directive directive) {
+        return mayHavePaths(directive) && withPaths.containsKey(directive.key());
     }
 
     /// How many in-sync copies of an instance's replicated data each node has, by peer ID.
@@ -53,12 +88,34 @@ public final class StateView {
     }
 
     /// The bindings that inventories record, ordered by replica.
-    List<Binding> recorded(String key) {
+    public List<Binding> recorded(String key) {
         return List.copyOf(bindings.getOrDefault(key, Map.of()).values());
     }
 
     /// The bindings in effect, also of replicas that were scaled down, ordered by replica.
     public List<Binding> bindings(Directive directive) {
+        List<Binding> all = merged(directive);
+        if (!isPinnedByPaths(directive)) {
+            return all;
+        }
+        // The others remain from a volume that the instance once had.
+        return all.stream()
+                .filter(one -> one.start() != Start.EXISTING
+                        || withPaths.get(directive.key()).contains(one.owner())
+                        || (isStacked(directive) && one.generation() > 0))
+                .toList();
+    }
+
+    /// The generation that a new binding of a replica needs to take effect.
+    long generation(Directive directive, int replica) {
+        return merged(directive).stream()
+                .filter(one -> one.replica() == replica)
+                .mapToLong(Binding::generation)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private List<Binding> merged(Directive directive) {
         Map<Integer, Binding> all = new TreeMap<>(bindings.getOrDefault(directive.key(), Map.of()));
         directive
                 .state()
@@ -72,7 +129,7 @@ public final class StateView {
     public Optional<Pin> pin(Directive directive) {
         Kind kind = directive.state().kind();
         ReplicaLayout layout = directive.spread().layout();
-        if (kind == Kind.NONE
+        if ((kind == Kind.NONE && !isPinnedByPaths(directive))
                 || directive.instance().isEmpty()
                 || directive.concernsAll()
                 || layout == ReplicaLayout.ORDINALS) {
@@ -137,7 +194,7 @@ public final class StateView {
     }
 
     /// @param directive of the copy's instance, if there is one
-    Role role(String peer, StateCopy copy, Optional<Directive> directive) {
+    public Role role(String peer, StateCopy copy, Optional<Directive> directive) {
         if (copy.use() != StateCopy.Use.PRIMARY) {
             return switch (copy.use()) {
                 case CACHE -> Role.CACHE;

@@ -2,10 +2,12 @@ package network.mycelium.component.director.statement;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.State;
 import network.mycelium.component.Directive.State.Home;
 import network.mycelium.component.Directive.State.Kind;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.wire.ProtoReader;
@@ -14,6 +16,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 /// Encodes what a directive says about the data of an instance.
 final class StateCodec {
     private static final int MAX_HOMES = 1000;
+    private static final int MAX_SHARED = 256;
     /// Marks a preference that only repeats a home.
     private static final int HOME = 3;
 
@@ -30,6 +33,10 @@ final class StateCodec {
                 || homes.stream().map(Home::replica).distinct().count() < homes.size()) {
             throw new IllegalArgumentException(
                     "An instance has at most %d homes, one for each replica".formatted(MAX_HOMES));
+        }
+        if (directive.state().shared().orElse(List.of()).size() > MAX_SHARED) {
+            throw new IllegalArgumentException(
+                    "An instance mounts at most %d shared volumes and host paths".formatted(MAX_SHARED));
         }
     }
 
@@ -57,6 +64,12 @@ final class StateCodec {
                                 .bytes(2, PeerId.parse(home.peer()).bytes())
                                 .varint(3, home.generation())
                                 .varint(4, home.start().ordinal())));
+        state.shared().ifPresent(all -> {
+            var list = new ProtoWriter();
+            all.forEach(one ->
+                    list.message(1, new ProtoWriter().text(1, one.name()).varint(2, one.pins() ? 1 : 0)));
+            message.message(3, list);
+        });
         out.message(field, message);
     }
 
@@ -74,14 +87,39 @@ final class StateCodec {
     static State read(ProtoReader in) {
         Kind kind = Kind.UNDECLARED;
         List<Home> homes = new ArrayList<>();
+        Optional<List<SharedData>> shared = Optional.empty();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> kind = constant(Kind.values(), in.varint());
                 case 2 -> homes.add(home(in.message()));
+                case 3 -> shared = Optional.of(shared(in.message()));
                 default -> {}
             }
         }
-        return new State(kind, homes);
+        return new State(kind, homes, shared);
+    }
+
+    private static List<SharedData> shared(ProtoReader in) {
+        List<SharedData> all = new ArrayList<>();
+        for (int field; (field = in.next()) != 0; ) {
+            if (field == 1) {
+                all.add(data(in.message()));
+            }
+        }
+        return all;
+    }
+
+    private static SharedData data(ProtoReader in) {
+        String name = "";
+        boolean pins = false;
+        for (int field; (field = in.next()) != 0; ) {
+            switch (field) {
+                case 1 -> name = in.utf8();
+                case 2 -> pins = in.varint() != 0;
+                default -> {}
+            }
+        }
+        return new SharedData(name, pins);
     }
 
     private static Home home(ProtoReader in) {

@@ -17,6 +17,7 @@ import network.mycelium.component.Roles.Role;
 import network.mycelium.component.Roles.Rule;
 import network.mycelium.component.UpdateOrder;
 import network.mycelium.component.director.member.Members;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.core.wire.ProtoWriter;
@@ -124,7 +125,8 @@ class DirectiveCodecTest {
                 .of("db", Directive.Needs.NONE, Directive.Spread.NODES, List.of(new Directive.Preference("zone=a", 5)))
                 .with(new Directive.State(
                         Directive.State.Kind.PER_REPLICA,
-                        List.of(new Directive.State.Home(0, Members.id(3), 2, StateBinding.Start.EMPTY))));
+                        List.of(new Directive.State.Home(0, Members.id(3), 2, StateBinding.Start.EMPTY)),
+                        Optional.of(List.of(new SharedData("/srv", false), new SharedData("db_data", true)))));
         byte[] body = DirectiveCodec.body(pinned);
         Directive read = DirectiveCodec.directive(
                         new Statement("directive", pinned.key(), 1, Instant.EPOCH, Instant.MAX, body, List.of()))

@@ -122,6 +122,8 @@ public final class Admission implements DocumentAdmission {
         }
         tenants.quota(deployment.namespace())
                 .flatMap(quota -> refusal(quota, members(deployment.namespace(), planned), deployment))
+                .or(() -> TenantRules.foreignVolume(
+                        deployment, name -> tenants.quota(name).isPresent()))
                 .ifPresent(why -> {
                     throw new IllegalArgumentException(
                             "%s is refused: %s. See `container namespaces`.".formatted(deployment.instance(), why));

@@ -72,7 +72,10 @@ public final class ReplicaGuard implements StartGuard {
 
     @Override
     public Permit permit(Deployment deployment) {
-        Permit permit = byQuota(deployment, admission.ledger(deployment.namespace()));
+        Permit permit = TenantRules.foreignVolume(
+                        deployment, name -> tenants.quota(name).isPresent())
+                .map(why -> new Permit(0, why))
+                .orElseGet(() -> byQuota(deployment, admission.ledger(deployment.namespace())));
         if (permit.replicas() == 0 || deployment.dependsOn().isEmpty()) {
             return permit;
         }

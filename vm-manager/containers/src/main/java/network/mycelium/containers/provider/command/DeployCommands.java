@@ -13,10 +13,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.document.DocumentReader;
 import network.mycelium.component.document.SourceReader;
+import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.ContainerImages;
 import network.mycelium.containers.DeploymentChange;
 import network.mycelium.containers.DeploymentRequest;
@@ -28,6 +30,7 @@ import network.mycelium.containers.manifest.ManifestDeployer;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.compose.InlineValues;
 import network.mycelium.containers.provider.compose.translate.VariableSealing;
+import network.mycelium.containers.provider.compose.translate.VolumeNames;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.DocumentAdmission;
 import network.mycelium.containers.provider.job.JobFailedException;
@@ -84,6 +87,7 @@ public final class DeployCommands implements CommandGroup {
             @Reference SealedStatements sealed,
             @Reference DocumentAdmission admission,
             @Reference Director director,
+            @Reference InstanceStates states,
             @Reference Services services,
             @Reference NetworkIdentity identity) {
         this.engine = engine;
@@ -96,7 +100,21 @@ public final class DeployCommands implements CommandGroup {
         this.sources = sources;
         this.stores = () -> new InlineValues(sealed, director, deployments);
         this.projects = new ProjectCommands(
-                new ProjectCheck(engine, director, directing, admission), directing, sources, stores, this::reached);
+                new ProjectCheck(engine, director, directing, admission),
+                directing,
+                sources,
+                stores,
+                () -> volumeNames(states),
+                this::reached);
+    }
+
+    private VolumeNames volumeNames(InstanceStates states) {
+        return new VolumeNames(
+                states.copies().stream().map(one -> one.copy().name()).collect(Collectors.toSet()),
+                directing.all().values().stream()
+                        .map(one -> DeploymentDirectives.document(one).deployment())
+                        .toList(),
+                namespace -> tenants.quota(namespace).isPresent());
     }
 
     private Command declareDeploy() {

@@ -58,7 +58,8 @@ final class DeploymentWords {
                 .option("--command ARG...", "Command to run in place of the image's, one argument per use")
                 .option(
                         "--volume|-v SOURCE:TARGET[:ro]...",
-                        "Mount a named volume, or an absolute path of the node's host. For a replicated volume, append"
+                        "Mount a named volume, or an absolute path of the node's host. A writable path pins the replica, unless"
+                                + " you append :nopin. For a replicated volume, append"
                                 + " :replicated[,size=SIZE][,copies=N][,min-copies=N][,encrypted]")
                 .option("--config NAME...", "Mount a value of `container config` as /run/config/NAME")
                 .option("--secret NAME...", "Mount a value of `container secret` as /run/secrets/NAME")
@@ -245,11 +246,13 @@ final class DeploymentWords {
                 volume.put(field, Integer.parseInt(Objects.requireNonNullElse(number.group(1), number.group(2))));
             } else if (option.equals("ro") || option.equals("encrypted")) {
                 volume.put(option.equals("ro") ? "readOnly" : option, true);
+            } else if (option.equals("nopin")) {
+                volume.put("pin", false);
             } else if (option.equals("replicated")) {
                 volume.put("kind", option);
             } else if (!option.equals("rw")) {
                 throw new UsageException(("Invalid option \"%s\" in --volume %s: expected ro or rw, encrypted,"
-                                + " replicated, size=10G, copies=3 or min-copies=1.")
+                                + " nopin, replicated, size=10G, copies=3 or min-copies=1.")
                         .formatted(option, value));
             }
         }

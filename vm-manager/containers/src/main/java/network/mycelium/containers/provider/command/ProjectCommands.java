@@ -20,6 +20,7 @@ import network.mycelium.containers.provider.compose.model.ComposeLoader;
 import network.mycelium.containers.provider.compose.model.Project;
 import network.mycelium.containers.provider.compose.translate.TranslatedService;
 import network.mycelium.containers.provider.compose.translate.Translator;
+import network.mycelium.containers.provider.compose.translate.VolumeNames;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.job.JobFailedException;
 import network.mycelium.node.command.Arguments;
@@ -34,6 +35,7 @@ record ProjectCommands(
         DeploymentDirectives directing,
         SourceReader reader,
         Supplier<InlineValues> stores,
+        Supplier<VolumeNames> volumes,
         BiFunction<Deployment, Boolean, Shown> reached) {
 
     /// @param seconds how long to wait for all services; 0 not to wait
@@ -42,7 +44,8 @@ record ProjectCommands(
         InlineValues values = stores.get();
         Project project = new ComposeLoader(reader, new LocalFiles(), warnings::add)
                 .load(files.sources(), files.options(a.all("--profile")));
-        List<TranslatedService> services = new Translator(new LocalFiles(), values, warnings::add).translate(project);
+        List<TranslatedService> services =
+                new Translator(new LocalFiles(), values, volumes.get(), warnings::add).translate(project);
         List<String> orphans = orphans(a, project, warnings);
         List<Document> documents = check.documents(a, project, services, orphans, warnings);
         if (a.has("--dry-run")) {

@@ -75,6 +75,7 @@ public final class VolumeCommands implements CommandGroup {
     final ReplicatedCommands replicated;
     private final VolumeImports imports;
     private final VolumeScrubs scrubs;
+    private final PathCommands paths;
     private final String self;
 
     @Activate
@@ -101,6 +102,7 @@ public final class VolumeCommands implements CommandGroup {
         this.director = director;
         this.statements = statements;
         this.self = host.id().toString();
+        this.paths = new PathCommands(volumes.paths(), pinned, states, self);
     }
 
     @Override
@@ -117,7 +119,7 @@ public final class VolumeCommands implements CommandGroup {
                         Command.named(
                                         "choose",
                                         "Run a replica from another node's copy of its volumes, or start it empty")
-                                .argument("DEPLOYMENT", "A deployment with a local volume")
+                                .argument("DEPLOYMENT", "A deployment with a local volume or a writable host path")
                                 .argument("NODE", "The node to run the replica on")
                                 .option(
                                         "--replica N",
@@ -165,6 +167,7 @@ public final class VolumeCommands implements CommandGroup {
 
     static CommandBuilder removeCommand() {
         return Command.named("remove", "Delete a volume of this node, or all copies of a replicated one")
+                .details("For a host path, the node only forgets that deployments have written to it.")
                 .alias("rm")
                 .argument("VOLUME", VOLUME_HELP)
                 .option(YES, YES_HELP)
@@ -209,6 +212,7 @@ public final class VolumeCommands implements CommandGroup {
                         size(one.copy().capacity()),
                         one.copy().modified().truncatedTo(ChronoUnit.SECONDS),
                         one.reachable()));
+        paths.list(instance, table);
         return table;
     }
 
@@ -279,6 +283,9 @@ public final class VolumeCommands implements CommandGroup {
 
     String remove(Arguments a) throws Exception {
         String name = a.text("VOLUME");
+        if (name.startsWith("/")) {
+            return paths.forget(name, a.has(YES));
+        }
         if (find(name).isEmpty() && replicated.exists(name)) {
             return replicated.remove(name(name), a.has(YES));
         }
@@ -304,7 +311,7 @@ public final class VolumeCommands implements CommandGroup {
     /// The keys of the instances that may start from a volume.
     private List<String> users(VolumeName name) {
         return name.sharedIn()
-                .map(namespace -> pinned.sharing(namespace).stream()
+                .map(_ -> pinned.sharing(name).stream()
                         .map(user -> key(user.instance()))
                         .toList())
                 .orElse(List.of(name.key()));

@@ -18,7 +18,6 @@ import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.Preference;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
-import network.mycelium.component.Directive.State;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Placement;
@@ -243,6 +242,7 @@ public final class DeploymentDirectives {
                 .count();
         // A job reserves capacity only while it runs, on the node that runs it.
         Requests reserved = deployment.job().isPresent() ? new Requests(0, 0) : deployment.requests();
+        Directive.Spread spread = ReplicaLayouts.spread(deployment, Optional.ofNullable(before));
         return new Directive(
                         Directed.COMPONENT,
                         "",
@@ -263,9 +263,9 @@ public final class DeploymentDirectives {
                                 reserved.memoryMiB(),
                                 reserved.processors(),
                                 gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
-                        ReplicaLayouts.spread(deployment),
-                        preferences(deployment))
-                .with(State.of(state(deployment)));
+                        spread,
+                        preferences(document))
+                .with(ReplicaLayouts.state(deployment, spread));
     }
 
     private Selector selector(Placement placement, Directive before) {
@@ -283,29 +283,25 @@ public final class DeploymentDirectives {
         return Architectures.requiring(selector, new ArchitectureChoice(nodes()).selected(usable, wasRestricted));
     }
 
-    private static State.Kind state(Deployment deployment) {
-        if (deployment.hasCopy()) {
-            return State.Kind.REPLICATED;
-        }
-        return (deployment.machine().isPresent() && !deployment.hasReplicatedVolume()) || deployment.hasLocalVolume()
-                ? State.Kind.PER_REPLICA
-                : State.Kind.NONE;
-    }
-
-    private List<Preference> preferences(Deployment deployment) {
+    private List<Preference> preferences(Document document) {
+        Deployment deployment = document.deployment();
+        Stream<String> withData =
+                Stream.concat(near.apply(deployment).stream(), ReplicaLayouts.neighbours(document, all().values()));
         return Stream.concat(
                         deployment.placement().prefer().stream()
                                 .map(each -> new Preference(each.members(), each.weight())),
-                        near.apply(deployment).stream().map(member -> new Preference(member, NEAR)))
+                        withData.map(member -> new Preference(member, NEAR)))
                 .limit(MOST_PREFERENCES)
                 .toList();
     }
 
     private static int places(Deployment deployment) {
-        // All selected nodes take their share of a parallel job.
-        if (deployment.replicas() == Deployment.EVERYWHERE
-                || (deployment.job().isPresent() && deployment.replicas() > 1)) {
+        if (deployment.replicas() == Deployment.EVERYWHERE) {
             return Directive.ALL;
+        }
+        if (deployment.job().isPresent() && deployment.replicas() > 1) {
+            // All selected nodes take their share of a parallel job, unless one has its data.
+            return deployment.writesHostPath() ? 1 : Directive.ALL;
         }
         return deployment.hasCopy() ? PAIR * deployment.replicas() : deployment.replicas();
     }

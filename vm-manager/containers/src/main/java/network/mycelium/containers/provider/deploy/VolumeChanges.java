@@ -78,7 +78,7 @@ record VolumeChanges(Director director, InstanceStates states) {
                         "The volume %s of stateful replicas cannot change its kind. Another source starts an empty volume."
                                 .formatted(volume.source()));
             }
-            if (old.shared() != volume.shared()
+            if (!old.owner(before).equals(volume.owner(wanted))
                     && states.copies().stream()
                             .noneMatch(one -> one.copy().name().equals(name))) {
                 throw new IllegalArgumentException(("%s would start without the data of %s_%s. Copy it to %s with"

@@ -62,6 +62,9 @@ record PodMounts(Deployment deployment, List<Mount> volumes, List<Mount> common,
         if (volume.source().isEmpty()) {
             return Mount.inMemory(wanted.target());
         }
+        if (volume.options().onDisk()) {
+            return new Mount(files.diskVolume(volume.source()), wanted.target(), wanted.readOnly(), false);
+        }
         String size = Specs.limits(deployment.resources()).tmpfsSize();
         return new Mount(files.memoryVolume(volume.source(), size), wanted.target(), wanted.readOnly(), false);
     }

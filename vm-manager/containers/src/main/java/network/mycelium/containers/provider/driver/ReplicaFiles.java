@@ -126,6 +126,15 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
         return volume;
     }
 
+    /// The directory of a memory volume that is on the disk instead. The host's users cannot reach what is in it.
+    Path diskVolume(String name) throws IOException {
+        Path volume = Folders.secret(directory.resolve("scratch")).resolve(name);
+        if (!Files.exists(volume)) {
+            Files.setPosixFilePermissions(Files.createDirectory(volume), PosixFilePermissions.fromString("rwxrwxrwx"));
+        }
+        return volume;
+    }
+
     /// Mounts a part of a volume where no container can replace it, because each restart resolves the path again.
     ///
     /// @param name the same for the same mount of this replica

@@ -2,6 +2,8 @@ package network.mycelium.containers.provider.namespace;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Resources;
@@ -13,6 +15,16 @@ import network.mycelium.containers.provider.namespace.Quota.Resource;
 public final class TenantRules {
     private TenantRules() {}
 
+    /// Why a deployment may not mount one of its volumes: it belongs to a tenant other than its own.
+    public static Optional<String> foreignVolume(Deployment deployment, Predicate<String> isTenant) {
+        return deployment.volumes().stream()
+                .filter(volume -> !volume.namespace(deployment).equals(deployment.namespace())
+                        && isTenant.test(volume.namespace(deployment)))
+                .map(volume ->
+                        "volumes: %s belongs to the tenant %s".formatted(volume.source(), volume.namespace(deployment)))
+                .findFirst();
+    }
+
     /// Each begins with the field to change.
     public static List<String> violations(Deployment deployment, Quota quota) {
         List<Resources> containers = QuotaLedger.containers(deployment).toList();
@@ -20,6 +32,10 @@ public final class TenantRules {
         List<String> found = new ArrayList<>();
         if (deployment.volumes().stream().anyMatch(volume -> volume.kind() == Volume.Kind.HOST)) {
             found.add("volumes: a tenant cannot mount host paths");
+        }
+        if (deployment.volumes().stream()
+                .anyMatch(volume -> !volume.namespace(deployment).equals(deployment.namespace()))) {
+            found.add("volumes: a tenant can mount only the volumes of its own namespace");
         }
         if (containers.stream().anyMatch(each -> !each.devices().isEmpty())) {
             found.add("resources.devices: a tenant cannot use devices");

@@ -57,6 +57,7 @@ public final class DeploymentService implements Deployments {
 
     private final Engine engine;
     private final Director director;
+    private final InstanceStates states;
     private final DeploymentDirectives directives;
     private final MachineChanges machines;
     private final Services services;
@@ -81,6 +82,7 @@ public final class DeploymentService implements Deployments {
             @Reference SealedStatements sealed) {
         this.engine = engine;
         this.director = director;
+        this.states = states;
         this.directives = new DeploymentDirectives(engine.addresses(), director, volumes::near);
         this.machines = new MachineChanges(director, directives, states, sealed);
         this.services = services;
@@ -200,18 +202,20 @@ public final class DeploymentService implements Deployments {
 
     @Override
     public Optional<DeploymentStatus> get(String name) {
-        return Optional.ofNullable(directives.all().get(name)).map(directive -> status(directive, director.nodes()));
+        return Optional.ofNullable(directives.all().get(name))
+                .map(directive -> status(directive, director.nodes(), VolumeSizes.of(states.copies())));
     }
 
     @Override
     public List<DeploymentStatus> list() {
         List<NodeReport> nodes = director.nodes();
+        VolumeSizes sizes = VolumeSizes.of(states.copies());
         return directives.all().values().stream()
-                .map(directive -> status(directive, nodes))
+                .map(directive -> status(directive, nodes, sizes))
                 .toList();
     }
 
-    private DeploymentStatus status(Directive directive, List<NodeReport> nodes) {
+    private DeploymentStatus status(Directive directive, List<NodeReport> nodes, VolumeSizes sizes) {
         Document document = directives.standing(directive);
         Deployment deployment = document.deployment();
         long ready = RolloutWait.ready(deployment, services.of(deployment), 0);
@@ -236,7 +240,8 @@ public final class DeploymentService implements Deployments {
                                 replica.serving(),
                                 replica.revision()))
                         .toList(),
-                Directed.document(directive).orElseThrow());
+                Directed.document(directive).orElseThrow(),
+                sizes.of(deployment));
     }
 
     @Override

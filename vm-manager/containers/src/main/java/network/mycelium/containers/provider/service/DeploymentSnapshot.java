@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.service;
 
 import java.util.List;
+import java.util.Map;
 import network.mycelium.containers.DeploymentStatus;
 import network.mycelium.containers.ReplicaStatus;
 
@@ -14,5 +15,6 @@ record DeploymentSnapshot(
         int readyReplicas,
         List<String> problems,
         List<ReplicaStatus> replicas,
-        String signedDocument)
+        String signedDocument,
+        Map<String, Long> volumeSizes)
         implements DeploymentStatus {}

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.component.state.StateHolder;
 import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.HostMounts;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.directive.Directed;
@@ -86,23 +88,34 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
 
     private Held mount(Deployment deployment, List<Path> layers, Map<String, Path> replicated) throws IOException {
         String key = Directed.COMPONENT + "/" + deployment.instance();
-        if (deployment.hasLocalVolume()) {
+        List<String> written = HostMounts.written(deployment);
+        boolean isPinned = deployment.hasLocalVolume() || !written.isEmpty();
+        if (!written.isEmpty()) {
+            // First, so that a replica that has not run yet goes to a node that has its paths.
+            volumes.checkPaths(deployment);
+        }
+        if (isPinned) {
             StateBinding binding = states.acquire(key);
             if (deployment.hasSharedVolume()) {
                 new SharedVolumes(states, binding.owner())
                         .check(
                                 deployment,
                                 binding.start(),
-                                sharing(deployment.namespace()),
+                                sharing(deployment),
                                 volumes.store().names());
             }
-            prepare(deployment, binding.start());
+            if (deployment.hasLocalVolume()) {
+                prepare(deployment, binding.start());
+            }
         }
         Held held = volumes.hold(deployment, replicated);
         boolean done = false;
         try {
             NewVolumes.give(deployment, held.mounts(), layers);
-            if (deployment.hasLocalVolume()) {
+            if (!written.isEmpty()) {
+                volumes.paths().add(deployment.instance(), written, Instant.now());
+            }
+            if (isPinned) {
                 states.commit(key);
             }
             done = true;
@@ -124,13 +137,19 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         List<VolumeName> own = volumes.store().names().stream()
                 .flatMap(name -> VolumeName.parse(name).stream())
                 .filter(name -> name.instance().equals(instance)
+                        || name.in(deployment).isPresent()
                         || (deployment.hasSharedVolume()
-                                && name.instance().equals(Volume.sharedOwner(deployment.namespace()))))
+                                && name.sharedIn()
+                                        .filter(List.of(deployment.namespace(), Volume.GLOBAL)::contains)
+                                        .isPresent()))
                 .filter(name -> name.in(deployment).isPresent()
                         || VolumeStore.original(name.source()).equals(name.source()))
                 .toList();
         missing.remove(instance);
-        if (start == StateBinding.Start.EXISTING && own.isEmpty()) {
+        // A deployment that a host path has pinned may get its first volume.
+        if (start == StateBinding.Start.EXISTING
+                && own.isEmpty()
+                && !volumes.paths().has(instance)) {
             String problem = "its volumes are missing on the node that should have them";
             missing.put(instance, problem);
             throw new StateUnavailableException(problem);
@@ -158,16 +177,32 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                 .findFirst();
     }
 
-    /// The deployments of a namespace that mount shared volumes.
-    public List<Deployment> sharing(String namespace) {
-        return director.directives().stream()
-                .filter(one -> one.spread().layout() == ReplicaLayout.TOGETHER)
-                .flatMap(one -> deployment(one).stream())
-                .filter(one -> one.namespace().equals(namespace))
+    /// The deployments that mount a shared volume.
+    public List<Deployment> sharing(VolumeName name) {
+        return withSharedVolumes().filter(one -> name.in(one).isPresent()).toList();
+    }
+
+    private List<Deployment> sharing(Deployment deployment) {
+        return withSharedVolumes()
+                .filter(other -> SharedVolumes.shareVolume(deployment, other))
                 .toList();
     }
 
-    private static Optional<Deployment> deployment(Directive directive) {
+    private Stream<Deployment> withSharedVolumes() {
+        return director.directives().stream()
+                .filter(one -> one.spread().layout() == ReplicaLayout.TOGETHER)
+                .flatMap(one -> deployment(one).stream());
+    }
+
+    /// All deployments, with each stateful replica as one.
+    public List<Deployment> deployed() {
+        return director.directives().stream()
+                .flatMap(one -> Ordinals.expand(one).stream())
+                .flatMap(one -> deployment(one).stream())
+                .toList();
+    }
+
+    static Optional<Deployment> deployment(Directive directive) {
         try {
             return Directed.document(directive)
                     .map(text -> Directed.ofInstance(directive.instance(), Document.parse(text))
@@ -232,10 +267,10 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         return List.copyOf(copies);
     }
 
-    /// A shared volume is listed under one of its namespace's users, whose binding says whether it is current.
+    /// A shared volume is listed under one of its users, whose binding says whether it is current.
     private String key(VolumeName name) {
         return name.sharedIn().stream()
-                .flatMap(namespace -> sharing(namespace).stream())
+                .flatMap(_ -> sharing(name).stream())
                 .map(user -> Directed.COMPONENT + "/" + user.instance())
                 .findFirst()
                 .orElse(name.key());
@@ -279,6 +314,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                 .forEach(name -> problems.add(new Problem(
                         "the latest saves of %s are on this node only, and a failover would lose them".formatted(name),
                         "see `ipfs replicas`; other nodes need the component ipfs, and space")));
+        // Fails if the records are unreadable.
+        volumes.paths().all();
         List<StateCopy> copies = list();
         copies.stream()
                 .filter(one -> one.use() != Use.RETAINED && isFull(one))

@@ -2,18 +2,48 @@ package network.mycelium.containers.provider.volume;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.InstanceStates.Located;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateUnavailableException;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.HostMounts;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.directive.Directed;
 
-/// Keeps the deployments of a namespace on one copy of their shared volumes. The scheduler places them together, but
+/// Keeps deployments on one copy of their shared volumes. The scheduler places them together, but
 /// two operators may deploy at once, and a node with the data may be unreachable.
-record SharedVolumes(InstanceStates states, String node) {
-    /// @param users the deployments of its namespace that mount shared volumes
+public record SharedVolumes(InstanceStates states, String node) {
+    /// The shared volumes and host paths of a deployment.
+    public static List<SharedData> data(Deployment deployment) {
+        return Stream.concat(
+                        deployment.volumes().stream()
+                                .filter(Volume::shared)
+                                .map(volume -> new SharedData(
+                                        VolumeName.of(deployment, volume).toString(), true)),
+                        HostMounts.of(deployment).entrySet().stream()
+                                .map(path -> new SharedData(path.getKey(), path.getValue())))
+                .distinct()
+                .toList();
+    }
+
+    public static boolean shareVolume(Deployment one, Deployment other) {
+        return one.volumes().stream()
+                .anyMatch(volume ->
+                        volume.shared() && VolumeName.of(one, volume).in(other).isPresent());
+    }
+
+    /// Whether two deployments mount the same shared volume, or one writes to a host path that the other mounts.
+    public static boolean areTied(Deployment one, Deployment other) {
+        List<SharedData> theirs = data(other);
+        return data(one).stream()
+                .anyMatch(own ->
+                        theirs.stream().anyMatch(each -> own.overlaps(each.name()) && (own.pins() || each.pins())));
+    }
+
+    /// @param users the deployments that mount one of its shared volumes
     /// @param here the names of this node's volumes
     /// @throws StateUnavailableException if starting here would make two copies diverge
     void check(Deployment deployment, Start start, List<Deployment> users, Collection<String> here)

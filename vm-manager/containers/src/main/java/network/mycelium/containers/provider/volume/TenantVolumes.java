@@ -9,12 +9,13 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Quota;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
+import network.mycelium.containers.volumes.SizePolicy;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
 
 /// Gives the volumes of a tenant the size that its quota counts. Volumes outlive their deployments, so it also limits
 /// the sum of a tenant's volumes on this node.
-record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas) implements VolumeStore.Sizes {
+record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas) implements SizePolicy {
     @Override
     public long of(String name, long usual) throws IOException {
         String namespace = namespace(name);
@@ -37,6 +38,11 @@ record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas
             }
         }
         return size;
+    }
+
+    @Override
+    public long most(String name) {
+        return quotas.apply(namespace(name)).map(Quota::volumeSize).orElse(Long.MAX_VALUE);
     }
 
     /// The same limit for the replicated volumes of a tenant on all nodes.
@@ -62,9 +68,6 @@ record TenantVolumes(VolumeStore store, Function<String, Optional<Quota>> quotas
     private static String namespace(String volume) {
         String owner = volume.split("_", 2)[0];
         String[] parts = owner.split("\\.", -1);
-        if (parts.length > 1 && owner.equals(Volume.sharedOwner(parts[0]))) {
-            return parts[0];
-        }
-        return parts.length == 1 ? Deployment.DEFAULT_NAMESPACE : parts[1];
+        return Volume.sharedIn(owner).orElse(parts.length == 1 ? Deployment.DEFAULT_NAMESPACE : parts[1]);
     }
 }

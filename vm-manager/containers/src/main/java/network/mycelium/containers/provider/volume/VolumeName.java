@@ -23,10 +23,9 @@ public record VolumeName(String instance, String source) {
         return parts.matches() ? Optional.of(new VolumeName(parts.group(1), parts.group(2))) : Optional.empty();
     }
 
-    /// The namespace that shares it; empty if it belongs to one instance.
+    /// The namespace that shares it, or [Volume#GLOBAL]; empty if it belongs to one instance.
     public Optional<String> sharedIn() {
-        String namespace = instance.split("\\.", 2)[0];
-        return instance.equals(Volume.sharedOwner(namespace)) ? Optional.of(namespace) : Optional.empty();
+        return Volume.sharedIn(instance);
     }
 
     /// Whether it is a replicated disk of a VM, or was one.

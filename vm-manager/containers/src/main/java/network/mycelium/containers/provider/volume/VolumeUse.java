@@ -55,7 +55,7 @@ public record VolumeUse(VolumeStore store, PinnedVolumes pinned) {
     private List<Deployment> users(VolumeName name) {
         return name
                 .sharedIn()
-                .map(pinned::sharing)
+                .map(_ -> pinned.sharing(name))
                 .orElseGet(() -> pinned.deployed(name.instance()).stream().toList())
                 .stream()
                 .filter(deployment -> name.in(deployment).isPresent())

@@ -86,6 +86,7 @@ public final class Volumes {
     private final Path trial;
     private final VolumeStore store;
     private final ContentFolders folders;
+    private final PathRecords paths;
     private final SealedStatements sealed;
     private final Supplier<String> node;
     /// The archives of volumes of the network that ended here, by the volumes' names.
@@ -138,6 +139,7 @@ public final class Volumes {
         this.store = new VolumeStore(home.resolve("state/containers/volumes"), bytes);
         store.recover();
         this.folders = new ContentFolders(home.resolve("state/containers/content"));
+        this.paths = new PathRecords(home.resolve("state/containers/host-paths"));
         this.sealed = sealed;
     }
 
@@ -198,7 +200,10 @@ public final class Volumes {
             }
             case LOCAL -> {
                 String name = VolumeName.of(deployment, volume).toString();
-                Path folder = open(name, VolumeKeys.key(deployment, volume, sealed));
+                Path folder = open(
+                        name,
+                        VolumeKeys.key(deployment, volume, sealed),
+                        volume.options().sizeMiB() << 20);
                 held.ends.add(() -> store.close(name));
                 store.markCache(name, false);
                 yield new Mount(folder, volume.target(), volume.readOnly(), false);
@@ -237,12 +242,26 @@ public final class Volumes {
     }
 
     /// Says so if it is the machine that cannot encrypt, rather than which of its programs failed.
-    private Path open(String name, Optional<byte[]> key) throws IOException {
+    private Path open(String name, Optional<byte[]> key, long bytes) throws IOException {
         try {
-            return store.open(name, key);
+            return store.open(name, key, bytes);
         } catch (IOException e) {
             String problem = key.isPresent() ? Encryption.problem(trial) : "";
             throw problem.isEmpty() ? e : new IOException(problem, e);
+        }
+    }
+
+    /// @throws ElsewhereException if this node lacks one of the deployment's host paths, or does not permit it
+    void checkPaths(Deployment deployment) throws IOException {
+        HostPaths permitted = permitted();
+        for (Volume volume : deployment.volumes()) {
+            try {
+                if (volume.kind() == Volume.Kind.HOST) {
+                    permitted.check(Path.of(volume.source()), volume.readOnly());
+                }
+            } catch (IOException e) {
+                throw new ElsewhereException(e.getMessage());
+            }
         }
     }
 
@@ -308,6 +327,10 @@ public final class Volumes {
     /// Null while the component spores is not loaded.
     public Coordination coordination() {
         return coordination;
+    }
+
+    public PathRecords paths() {
+        return paths;
     }
 
     public VolumeStore store() {

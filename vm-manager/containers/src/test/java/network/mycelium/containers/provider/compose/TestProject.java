@@ -4,12 +4,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import network.mycelium.component.director.file.FileDocumentReader;
 import network.mycelium.containers.ContainerSecrets.Kind;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.compose.model.ComposeLoader;
 import network.mycelium.containers.provider.compose.model.ComposeLoader.Options;
@@ -19,12 +22,17 @@ import network.mycelium.containers.provider.compose.model.ProjectFiles;
 import network.mycelium.containers.provider.compose.translate.TranslatedService;
 import network.mycelium.containers.provider.compose.translate.Translator;
 import network.mycelium.containers.provider.compose.translate.ValueNames;
+import network.mycelium.containers.provider.compose.translate.VolumeNames;
 
 /// A project in `/shop` whose files and stored values are in memory.
 public final class TestProject implements ProjectFiles, ValueNames {
     public final Map<String, String> environment = new HashMap<>();
     public final List<String> profiles = new ArrayList<>();
     public final List<String> warnings = new ArrayList<>();
+    /// The names of the volumes that nodes have.
+    public final Set<String> volumes = new HashSet<>();
+    public final List<Deployment> deployed = new ArrayList<>();
+    public final Set<String> tenants = new HashSet<>();
     /// Contents by name.
     public final Map<String, String> stored = new TreeMap<>();
 
@@ -60,7 +68,8 @@ public final class TestProject implements ProjectFiles, ValueNames {
     }
 
     public List<TranslatedService> translate() {
-        return new Translator(this, this, warnings::add).translate(load());
+        return new Translator(this, this, new VolumeNames(volumes, deployed, tenants::contains), warnings::add)
+                .translate(load());
     }
 
     public Document document(String name) {

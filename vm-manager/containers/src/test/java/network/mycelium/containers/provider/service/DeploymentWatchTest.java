@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import network.mycelium.containers.DeploymentListener;
 import network.mycelium.containers.DeploymentStatus;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class DeploymentWatchTest {
     });
 
     private static DeploymentStatus ready(String name, int replicas) {
-        return new DeploymentSnapshot(name, "{}", 1, "10.96.0.16", 2, replicas, List.of(), List.of(), "{}");
+        return new DeploymentSnapshot(name, "{}", 1, "10.96.0.16", 2, replicas, List.of(), List.of(), "{}", Map.of());
     }
 
     @Test

@@ -84,4 +84,19 @@ class VolumesTest {
         assertThat(volumes.store().names()).containsExactly("db_data");
         volumes.store().remove("db_data");
     }
+
+    @Test
+    void a_local_volume_gets_the_requested_size_and_never_shrinks() throws Exception {
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root mounts");
+        String volume = "{\"source\": \"data\", \"target\": \"/data\", \"sizeMiB\": %d}";
+        for (int[] requestedAndTrue : new int[][] {{40, 40}, {100, 100}, {20, 100}}) {
+            try (Held held = volumes.hold(deployment(volume.formatted(requestedAndTrue[0])))) {
+                Path data = held.mounts().getFirst().source();
+                Files.createFile(data.resolve("at-" + requestedAndTrue[0]));
+                long size = (long) requestedAndTrue[1] << 20;
+                assertThat(data.resolve("at-40")).exists();
+                assertThat(Files.getFileStore(data).getTotalSpace()).isBetween(size * 3 / 4, size);
+            }
+        }
+    }
 }

@@ -90,7 +90,30 @@ final class FileReader {
                 fields.truth("readOnly", false),
                 fields.truth("encrypted", false),
                 shared,
-                mirroring(fields, kind));
+                mirroring(fields, kind),
+                options(fields, kind, shared));
+    }
+
+    /// Earlier releases ignore these fields. They refuse `sizeGiB` unless the volume is replicated.
+    private static Volume.Options options(Fields fields, Kind kind, boolean shared) {
+        boolean isNamedMemory = kind == Kind.MEMORY && fields.has("source");
+        require(fields, "pin", kind == Kind.HOST, "a host path");
+        require(fields, "sizeMiB", kind == Kind.LOCAL, "a local volume");
+        require(fields, "namespace", shared, "a shared volume");
+        require(fields, "onDisk", isNamedMemory, "a memory volume with a source");
+        return new Volume.Options(
+                fields.truth("pin", true),
+                fields.whole("sizeMiB", 0, 1, (long) Mirroring.MAX_GIB << 10),
+                fields.isText("namespace", Volume.GLOBAL)
+                        ? fields.text("namespace", "")
+                        : DeploymentReader.name(fields, "namespace", ""),
+                fields.truth("onDisk", false));
+    }
+
+    private static void require(Fields fields, String name, boolean applies, String what) {
+        if (fields.has(name) && !applies) {
+            throw fields.fault(name, "this applies only to " + what);
+        }
     }
 
     private static Optional<Mirroring> mirroring(Fields fields, Kind kind) {

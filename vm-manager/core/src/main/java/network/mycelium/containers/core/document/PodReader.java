@@ -112,6 +112,8 @@ final class PodReader {
         Optional<Volume> known = volumes.stream()
                 .filter(each -> each.kind() == wanted.kind() && each.source().equals(wanted.source()))
                 .filter(each -> each.kind() != Kind.HOST && !each.source().isEmpty())
+                .filter(each ->
+                        each.options().namespace().equals(wanted.options().namespace()))
                 .findFirst();
         known.ifPresent(first -> {
             if (first.kind() == Kind.NETWORK && first.readOnly() && !wanted.readOnly()) {

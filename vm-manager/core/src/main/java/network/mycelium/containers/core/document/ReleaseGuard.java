@@ -16,14 +16,22 @@ final class ReleaseGuard {
     private static final String SECRETS = "secrets";
     private static final String MARK = "upgrade-this-node-to-document-format-2";
 
+    /// For a volume of another namespace, in whose place a node would mount one of the deployment's own.
+    private static final String FOREIGN_VOLUME = "upgrade-this-node-to-document-format-3";
+
     private ReleaseGuard() {}
 
     /// The fields as they are signed.
     static Map<String, Object> added(Map<String, Object> fields, Deployment deployment) {
-        if (deployment.setup().equals(ReplicaSetup.NONE) && !deployment.hasReplicatedVolume()) {
+        List<Object> secrets = new ArrayList<>();
+        if (deployment.volumes().stream()
+                .anyMatch(one -> !one.namespace(deployment).equals(deployment.namespace()))) {
+            secrets.add(FOREIGN_VOLUME);
+        } else if (!deployment.setup().equals(ReplicaSetup.NONE) || deployment.hasReplicatedVolume()) {
+            secrets.add(MARK);
+        } else {
             return fields;
         }
-        List<Object> secrets = new ArrayList<>(List.of(MARK));
         if (fields.get(SECRETS) instanceof List<?> own) {
             secrets.addAll(own);
         }
@@ -34,12 +42,17 @@ final class ReleaseGuard {
 
     /// The fields as their author wrote them.
     static Map<String, Object> removed(Map<String, Object> fields) {
-        if (!(fields.get(SECRETS) instanceof List<?> secrets) || !secrets.contains(MARK)) {
+        if (!(fields.get(SECRETS) instanceof List<?> secrets)
+                || secrets.stream().noneMatch(ReleaseGuard::isMark)) {
             return fields;
         }
-        List<?> own = secrets.stream().filter(secret -> !MARK.equals(secret)).toList();
+        List<?> own = secrets.stream().filter(secret -> !isMark(secret)).toList();
         Map<String, Object> plain = new LinkedHashMap<>(fields);
         plain.compute(SECRETS, (_, _) -> own.isEmpty() ? null : own);
         return plain;
+    }
+
+    private static boolean isMark(Object secret) {
+        return MARK.equals(secret) || FOREIGN_VOLUME.equals(secret);
     }
 }

@@ -46,7 +46,7 @@ class ReleaseGuardTest {
 
     @Test
     void the_mark_of_a_later_release_stays_a_secret_that_is_missing() {
-        String later = MARK.replace('2', '3');
+        String later = MARK.replace('2', '4');
         assertThat(document("'secrets': ['%s']".formatted(later)).deployment().secrets())
                 .extracting("name")
                 .containsExactly(later);

@@ -62,7 +62,8 @@ final class ContainerView implements NativeView {
                         parsed.computeIfAbsent(status.document(), parse),
                         status.desiredReplicas(),
                         status.replicas(),
-                        status.problems()))
+                        status.problems(),
+                        status.volumeSizes()))
                 .toList();
         documents = parsed;
         tasks.prune();

@@ -31,6 +31,9 @@ import network.mycelium.kubernetes.core.workload.status.NativeNode;
 /// The component `containers` in memory. The real reader checks every document. An image named `missing` cannot be
 /// pulled, and the pods of one named `broken` never become ready.
 final class SimulatedContainers implements NativeView, NativeWrites, NativeRules {
+    /// What the nodes report for every deployment.
+    final Map<String, Long> volumeSizes = new HashMap<>();
+
     final Map<String, JsonObject> signed = new TreeMap<>();
     /// Whether nodes do not respond to requests for the status of a replica.
     volatile boolean silent;
@@ -190,7 +193,8 @@ final class SimulatedContainers implements NativeView, NativeWrites, NativeRules
                         standing(instance),
                         desired(standing(instance)),
                         List.copyOf(replicas.getOrDefault(instance, List.of())),
-                        rolledBack.contains(instance) ? List.of("ash: the program keeps ending") : List.of()))
+                        rolledBack.contains(instance) ? List.of("ash: the program keeps ending") : List.of(),
+                        Map.copyOf(volumeSizes)))
                 .toList();
     }
 

@@ -88,15 +88,15 @@ final class ComposeKeys {
     static final ComposeKeys TOP = new ComposeKeys()
             .honour("""
                     configs.*.{content,environment,external,file,name} include name networks.*.{external,name}
-                    secrets.*.{environment,external,file,name} services version volumes.*.{driver,name}""")
+                    secrets.*.{environment,external,file,name} services version volumes.*.{driver,external,name}""")
             .ignore("configs.*.labels networks.*.labels secrets.*.labels volumes.*.labels", "only services have labels")
             .ignore(
                     "networks.*.{attachable,driver,driver_opts,enable_ipv4,enable_ipv6,ipam}",
                     "a network only decides which services may connect")
             .refuse("networks.*.internal", "outgoing connections cannot be blocked; remove the key to allow them")
             .refuse(
-                    "volumes.*.{driver_opts,external}",
-                    "Docker's volumes and drivers are not available; use a named volume, or a path of the nodes")
+                    "volumes.*.driver_opts",
+                    "Docker's volume drivers are not available; use a named volume, or a path of the nodes")
             .refuse(
                     "configs.*.template_driver secrets.*.{driver,driver_opts,template_driver}",
                     "use file, environment, or external for a value of `container secret` or `container config`")

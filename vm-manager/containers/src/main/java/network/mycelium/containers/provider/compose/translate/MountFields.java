@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mycelium.containers.ContainerSecrets.Kind;
+import network.mycelium.containers.core.HostMounts;
 import network.mycelium.containers.provider.compose.model.Node;
 import network.mycelium.containers.provider.compose.model.Project;
 import network.mycelium.containers.provider.compose.model.ProjectFiles;
@@ -19,7 +20,7 @@ import network.mycelium.identity.SealedStatements;
 import network.mycelium.node.command.Sizes;
 
 /// Translates a service's volumes, secrets and configs. Files of the caller become stored values.
-record MountFields(Draft draft, ProjectFiles files, ValueNames values) {
+record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNames names) {
     private static final int MOST_FILES = 64;
 
     void translate() {
@@ -72,13 +73,25 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values) {
                 } else if (source.endsWith("/docker.sock")) {
                     throw mount.fault("not supported: nodes have no Docker engine");
                 } else {
-                    draft.add("volumes", volume("host", source, target, isReadOnly), mount);
-                    draft.findings.warn(
-                            mount, "this is a path of each node, which must list it in config/container-paths");
+                    hostPath(mount, volume("host", source, target, isReadOnly));
                 }
             }
             default -> throw mount.get("type").fault("not supported: expected volume, bind or tmpfs");
         }
+    }
+
+    private void hostPath(Node mount, Map<String, Object> volume) {
+        mount.get(Translator.EXTENSION).map().forEach((field, value) -> volume.put(field, value.plain()));
+        draft.add("volumes", volume, mount);
+        boolean pins = !volume.containsKey("readOnly")
+                && !Boolean.FALSE.equals(volume.get("pin"))
+                && HostMounts.mayHaveData(mount.get("source").text())
+                && !draft.service.get("deploy", "mode").text().equals("global");
+        draft.findings.warn(
+                mount,
+                pins
+                        ? "the service stays with this path on the first node that runs it, which must list it in config/container-paths"
+                        : "this is a path of each node, which must list it in config/container-paths");
     }
 
     /// A named volume belongs to the project even while only one service mounts it. Otherwise a second service, or a
@@ -90,9 +103,13 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values) {
             throw defined.get("driver")
                     .fault("not supported: expected local or replicated, or kind: network under x-mycelium");
         }
+        boolean isExternal = Translator.isExternal(defined);
+        Node name = defined.get("external").isMap()
+                ? defined.get("external", "name").or(defined.get("name"))
+                : defined.get("name");
         Map<String, Object> volume = volume(
                 driver.isEmpty() ? "local" : driver,
-                defined.get("name").or(mount.get("source")).text(),
+                name.or(mount.get("source")).text(),
                 target,
                 isReadOnly);
         defined.get(Translator.EXTENSION).map().forEach((field, value) -> volume.put(field, value.plain()));
@@ -104,7 +121,35 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values) {
         if ("local".equals(volume.get("kind")) && !isPerReplica) {
             volume.putIfAbsent("shared", true);
         }
+        if (Boolean.TRUE.equals(volume.get("shared"))) {
+            locate(volume, defined, name.isSet() || isExternal);
+        } else if (isExternal) {
+            throw defined.get("external").fault("only a local volume that all replicas share can be external");
+        } else if (name.isSet()) {
+            draft.findings.warn(name, "this volume belongs to the service, so no other project shares it");
+        }
         draft.add("volumes", volume, mount);
+    }
+
+    private void locate(Map<String, Object> volume, Node defined, boolean isNamed) {
+        if (volume.containsKey("namespace")) {
+            return;
+        }
+        String project = draft.project.name();
+        String source = String.valueOf(volume.get("source"));
+        VolumeNames.Found found;
+        try {
+            found = isNamed
+                    ? names.ofName(
+                            project, source, Translator.isExternal(defined), text -> draft.findings.warn(defined, text))
+                    : names.ofKey(project, source);
+        } catch (IllegalArgumentException e) {
+            throw defined.fault(e.getMessage());
+        }
+        volume.put("source", found.source());
+        if (!found.namespace().equals(Translator.label(project))) {
+            volume.put("namespace", found.namespace());
+        }
     }
 
     private long users(String volume) {

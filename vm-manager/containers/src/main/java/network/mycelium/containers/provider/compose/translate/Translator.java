@@ -20,9 +20,9 @@ import network.mycelium.support.json.FieldException;
 /// Translates the enabled services of a project. The project becomes a namespace, and each service a deployment.
 ///
 /// @param warnings receives one line, with file and line, for each key that has no or another effect
-public record Translator(ProjectFiles files, ValueNames values, Consumer<String> warnings) {
+public record Translator(ProjectFiles files, ValueNames values, VolumeNames volumes, Consumer<String> warnings) {
     /// The label with a deployment's project.
-    public static final String PROJECT_LABEL = "com.docker.compose.project";
+    public static final String PROJECT_LABEL = Deployment.PROJECT_LABEL;
     /// The key of a service or volume with fields of a deployment document.
     static final String EXTENSION = "x-mycelium";
     /// For a job with `restart: on-failure` and no limit.
@@ -80,7 +80,7 @@ public record Translator(ProjectFiles files, ValueNames values, Consumer<String>
                         NetworkFields::ports,
                         NetworkFields::names,
                         NetworkFields::access,
-                        same -> new MountFields(same, files, values).translate(),
+                        same -> new MountFields(same, files, values, volumes).translate(),
                         SchedulingFields::replicas,
                         SchedulingFields::restart,
                         SchedulingFields::resources,

@@ -26,6 +26,7 @@ public final class Claims {
     public static final String UNAVAILABLE = "FailedScheduling";
 
     private static final BigDecimal GIB = BigDecimal.valueOf(1 << 30);
+    private static final BigDecimal MIB = BigDecimal.valueOf(1 << 20);
     private static final int LONGEST_START = 30;
     private static final int SUFFIX = 6;
 
@@ -40,6 +41,13 @@ public final class Claims {
                 1,
                 ContainerResources.units(
                         ContainerResources.quantity(claim, "spec", "resources", "requests", "storage"), GIB));
+    }
+
+    public static long sizeMiB(JsonObject claim) {
+        return Math.max(
+                1,
+                ContainerResources.units(
+                        ContainerResources.quantity(claim, "spec", "resources", "requests", "storage"), MIB));
     }
 
     /// The `source` of a claim's volume.
@@ -91,8 +99,10 @@ public final class Claims {
                                         .formatted(Metadata.name(claim)));
             }
         }
-        long size = claims.stream().mapToLong(Claims::sizeGiB).reduce(sizeGiB(template), Math::max);
-        return isReplicated(template) ? replicated(source, size) : object("kind", LOCAL, "source", source);
+        long size = claims.stream().mapToLong(Claims::sizeMiB).reduce(sizeMiB(template), Math::max);
+        return isReplicated(template)
+                ? replicated(source, Math.ceilDiv(size, 1024))
+                : object("kind", LOCAL, "source", source, "sizeMiB", size);
     }
 
     /// The volume of a claim that a pod names.
@@ -116,7 +126,7 @@ public final class Claims {
         }
         return isReplicated(claim)
                 ? replicated(source(claim), sizeGiB(claim))
-                : object("kind", LOCAL, "source", source(claim), "shared", true);
+                : object("kind", LOCAL, "source", source(claim), "shared", true, "sizeMiB", sizeMiB(claim));
     }
 
     /// The only workload that can mount a claim, because the native volume is named after it; empty if any can.

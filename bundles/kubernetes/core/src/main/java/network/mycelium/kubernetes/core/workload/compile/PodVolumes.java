@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
 
 /// Compiles the mounts of a pod's containers into native volumes and projections.
 final class PodVolumes {
+
+    /// The annotation of a pod that names its hostPath volumes which all nodes share.
+    private static final String UNPINNED = "volumes.mycelium.network/nopin";
 
     private final Compilation compilation;
     /// The native volumes of a StatefulSet's claim templates, by name.
@@ -82,7 +86,14 @@ final class PodVolumes {
                                 mountPath + ".subPath",
                                 "Mycelium mounts host paths whole. Add the subPath to the hostPath");
             }
-            return Optional.of(object("kind", "host", "source", volume.text("hostPath", "path")));
+            boolean pins = Stream.of(compilation
+                            .workload()
+                            .template()
+                            .text("metadata", "annotations", UNPINNED)
+                            .split(",", -1))
+                    .noneMatch(each -> each.strip().equals(name));
+            return Optional.of(
+                    object("kind", "host", "source", volume.text("hostPath", "path"), "pin", pins ? null : false));
         }
         if (volume.has("persistentVolumeClaim")) {
             return Optional.of(narrowed(claimed(volume.child("persistentVolumeClaim"), path), container, mount));
@@ -90,7 +101,9 @@ final class PodVolumes {
         if (!volume.without("name", "emptyDir").isEmpty()) {
             compilation.findings().refuse(path, "Mycelium does not support this type of volume");
         }
-        return Optional.of(narrowed(object("kind", "memory", "source", name), container, mount));
+        boolean isInMemory = volume.text("emptyDir", "medium").equals("Memory");
+        return Optional.of(narrowed(
+                object("kind", "memory", "source", name, "onDisk", isInMemory ? null : true), container, mount));
     }
 
     private JsonObject narrowed(JsonObject volume, Compilation.Container container, JsonObject mount) {

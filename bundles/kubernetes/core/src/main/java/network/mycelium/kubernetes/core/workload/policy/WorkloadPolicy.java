@@ -25,8 +25,6 @@ import network.mycelium.kubernetes.core.workload.field.Findings;
 /// Accepts the writes that the network can run: it applies the field table, the limits of tenants, the quotas and the
 /// native rules, and assigns addresses.
 public final class WorkloadPolicy implements WritePolicy {
-    private static final long USUAL_VOLUME_GIB = 10;
-
     private final NativeRules rules;
 
     public WorkloadPolicy(NativeRules rules) {
@@ -73,18 +71,9 @@ public final class WorkloadPolicy implements WritePolicy {
             case NETWORK_POLICY -> NetworkRules.review(object, findings);
             case INGRESS -> IngressRules.admit(write);
             case RESOURCE_QUOTA -> Quotas.review(object, findings);
-            case PERSISTENT_VOLUME_CLAIM -> reviewSize(object, "spec", findings);
             default -> {}
         }
         return findings;
-    }
-
-    private static void reviewSize(JsonObject claim, String path, Findings findings) {
-        if (!Claims.isReplicated(claim) && Claims.sizeGiB(claim) > USUAL_VOLUME_GIB) {
-            findings.warn(
-                    path + ".resources.requests.storage",
-                    "a local volume has the size that its node sets, 10 GiB by default. Enlarge it with mycelium volume grow");
-        }
     }
 
     private JsonObject admitCompiled(Write write, JsonObject given, ObjectView view) {
@@ -98,10 +87,6 @@ public final class WorkloadPolicy implements WritePolicy {
         JsonObject object = write.tenant() && hasNewPods ? Annotations.with(given, Annotations.TENANT, "true") : given;
         var compiler = new NamespaceCompiler(view, key.namespace());
         CompiledObject compiled = compiler.compile(object);
-        List<JsonObject> templates = object.children("spec", "volumeClaimTemplates");
-        for (int i = 0; i < templates.size(); i++) {
-            reviewSize(templates.get(i), "spec.volumeClaimTemplates[%d].spec".formatted(i), compiled.findings());
-        }
         if (write.stored().isPresent()
                 && key.kind() != Kind.SERVICE
                 && Workload.of(object).runsOnce()) {

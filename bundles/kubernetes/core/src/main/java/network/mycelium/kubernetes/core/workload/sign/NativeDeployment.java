@@ -14,13 +14,15 @@ import network.mycelium.kubernetes.core.workload.compile.CompiledObject;
 /// @param standing the document that the nodes run; after a rollback, an earlier one
 /// @param desired how many replicas should run
 /// @param problems what the nodes and the scheduler report
+/// @param volumeSizes the bytes of its local volumes, by `SOURCE`, or by `SOURCE/ORDINAL` of a stateful replica
 public record NativeDeployment(
         String instance,
         JsonObject signed,
         JsonObject standing,
         int desired,
         List<ReplicaStatus> replicas,
-        List<String> problems) {
+        List<String> problems,
+        Map<String, Long> volumeSizes) {
     /// The field of the owner with the template hashes of the last revisions.
     static final String HISTORY = "history";
 

@@ -2,10 +2,14 @@ package network.mycelium.kubernetes.core.workload.status;
 
 import static network.mycelium.kubernetes.core.object.JsonObject.object;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.kubernetes.core.object.JsonObject;
+import network.mycelium.kubernetes.core.object.Metadata;
+import network.mycelium.kubernetes.core.schema.type.Quantity;
 import network.mycelium.kubernetes.core.workload.Annotations;
 import network.mycelium.kubernetes.core.workload.compile.Claims;
 import network.mycelium.kubernetes.core.workload.compile.CompiledObject;
@@ -40,12 +44,28 @@ record ClaimState(DerivedState state, Map<String, Observation> workloads) {
                                 "storage",
                                 Claims.isReplicated(claim)
                                         ? volume.orElseThrow().number("sizeGiB") + "Gi"
-                                        : claim.child("status", "capacity").getOrDefault("storage", size)));
+                                        : trueSize(claim, user)
+                                                .orElse(claim.child("status", "capacity")
+                                                        .getOrDefault("storage", size))));
         state.edit(
                 claim,
                 current -> Annotations.with(current, Annotations.WORKLOAD, user)
                         .withAt(List.of("spec", "volumeName"), source)
                         .with("status", status));
+    }
+
+    /// Empty until a node has reported the volume. It is the request itself, in its notation, if the node has met that.
+    private Optional<Object> trueSize(JsonObject claim, String user) {
+        String name = Metadata.name(claim);
+        String volume = Claims.source(claim) + (user.isEmpty() ? "" : "/" + name.substring(name.lastIndexOf('-') + 1));
+        return workloads.entrySet().stream()
+                .filter(each -> user.isEmpty() || each.getKey().equals(user))
+                .flatMap(each -> each.getValue().deployed().stream())
+                .flatMap(deployed -> Stream.ofNullable(deployed.volumeSizes().get(volume)))
+                .findFirst()
+                .map(bytes -> bytes == Claims.sizeMiB(claim) << 20
+                        ? claim.at("spec", "resources", "requests", "storage")
+                        : new Quantity(BigDecimal.valueOf(bytes), Quantity.Notation.BINARY).toString());
     }
 
     private void pending(JsonObject claim, Optional<Findings.Obstacle> obstacle) {

@@ -58,7 +58,7 @@ public record Nodes(List<NativeNode> members) {
                     .with("provisioner", Annotations.PREFIX + name)
                     .with("reclaimPolicy", "Retain")
                     .with("volumeBindingMode", name.equals(Claims.LOCAL) ? "Immediate" : "WaitForFirstConsumer")
-                    .with("allowVolumeExpansion", name.equals(Claims.REPLICATED));
+                    .with("allowVolumeExpansion", true);
             state.put(Annotations.with(
                     storageClass,
                     "storageclass.kubernetes.io/is-default-class",
