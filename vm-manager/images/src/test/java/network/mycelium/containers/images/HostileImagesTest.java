@@ -122,6 +122,32 @@ class HostileImagesTest {
         }
     }
 
+    private Path saved(String configName, String config, byte[] layer) throws IOException {
+        byte[] archive = new TarMaker()
+                .entry('0', "layer.tar", "", layer, 0644, _ -> {})
+                .file(configName, config)
+                .file("manifest.json", "[{\"Config\":\"%s\",\"Layers\":[\"layer.tar\"]}]".formatted(configName))
+                .bytes();
+        return Files.write(home.resolve("saved.tar"), archive);
+    }
+
+    @Test
+    void a_damaged_file_of_docker_save_does_not_replace_the_image_of_that_name() throws IOException {
+        byte[] layer = new TarMaker().file("file", "good").bytes();
+        String config = """
+                {"architecture":"amd64","os":"linux","config":{"Cmd":["a"]},"rootfs":{"diff_ids":["%s"]}}""".formatted(LayoutMaker.digest(layer));
+        String name = LayoutMaker.digest(config.getBytes(UTF_8)).replace("sha256:", "") + ".json";
+        byte[] damaged = new TarMaker().file("file", "gOod").bytes();
+        try (var images = new Images(home.resolve("images"), 1L << 30)) {
+            images.importFrom(saved(name, config, layer), Reference.parse("a"));
+            assertThatThrownBy(() -> images.importFrom(saved(name, config, damaged), Reference.parse("a")))
+                    .hasMessageContaining("layer.tar does not match");
+            assertThatThrownBy(() ->
+                            images.importFrom(saved(name, config.replace("Cmd", "cmd"), layer), Reference.parse("a")))
+                    .hasMessageContaining(name + " does not match");
+        }
+    }
+
     @Test
     void files_from_elsewhere() throws IOException {
         Files.writeString(home.resolve("secret"), "secret");

@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.DocumentReader.Saved;
 import network.mycelium.containers.images.document.MediaTypes;
@@ -23,12 +25,14 @@ import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.unpack.Compression;
 import network.mycelium.node.command.Json;
 
 /// The output of `docker save`, unpacked into a directory. It lacks a registry manifest, so this class creates one. Not
 /// thread-safe.
 final class DockerArchive implements Origin {
     private static final String LIST = "manifest.json";
+    private static final Pattern NAMED_BY_DIGEST = Pattern.compile("(?:.*[/:])?([0-9a-f]{64})(?:\\.json)?");
 
     private final Inside folder;
     private final String name;
@@ -51,6 +55,7 @@ final class DockerArchive implements Origin {
         for (String layer : image.layers()) {
             layers.add(blob(layer, MediaTypes.LAYER));
         }
+        verify(image);
         Map<String, Object> manifest = new LinkedHashMap<>();
         manifest.put("schemaVersion", 2);
         manifest.put("mediaType", MediaTypes.MANIFEST);
@@ -59,6 +64,31 @@ final class DockerArchive implements Origin {
         byte[] json = Json.write(manifest).getBytes(UTF_8);
         return Optional.of(
                 new Found(new Descriptor(MediaTypes.MANIFEST, Digest.of(json), json.length), Optional.of(json)));
+    }
+
+    /// The manifest is made from the files, so it would vouch for damaged ones. The configuration has the digests of
+    /// the layers, and is named after its own.
+    private void verify(Saved image) throws IOException {
+        byte[] config = folder.read(image.config(), DocumentReader.MAX_CONFIG);
+        Matcher named = NAMED_BY_DIGEST.matcher(image.config());
+        if (named.matches() && !new Digest(named.group(1)).matches(config)) {
+            throw damaged(image.config());
+        }
+        List<Digest> expected = DocumentReader.config(config).layers();
+        for (int i = 0; i < Math.min(expected.size(), image.layers().size()); i++) {
+            String layer = image.layers().get(i);
+            try (InputStream packed = Files.newInputStream(folder.file(layer).orElseThrow());
+                    InputStream tar = Compression.unpacked(packed)) {
+                if (!expected.get(i).recomputed(tar).equals(expected.get(i))) {
+                    throw damaged(layer);
+                }
+            }
+        }
+    }
+
+    private ImageFault damaged(String file) {
+        return new ImageFault(
+                "%s is damaged: %s does not match its digest. Save the image again.".formatted(name, file));
     }
 
     private Saved choose(List<Saved> images, Reference reference) throws ImageFault {

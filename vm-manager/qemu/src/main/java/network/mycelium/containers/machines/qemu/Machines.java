@@ -99,6 +99,7 @@ public final class Machines implements GuestHost {
     /// @throws IOException in one line for people, if this node's QEMU does not make the machine of a snapshot
     public void check(Snapshot snapshot) throws IOException {
         snapshot.description().with(qemu);
+        SnapshotChecksums.verify(snapshot.folder());
     }
 
     public Qemu qemu() {

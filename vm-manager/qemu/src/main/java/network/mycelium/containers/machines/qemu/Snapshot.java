@@ -81,6 +81,10 @@ public record Snapshot(Path folder, Description description, Instant taken, long
             about.put("bytes", bytes + still.devices().length);
             about.put("pauseMillis", pause.toMillis());
             AtomicFiles.write(unfinished.resolve(ABOUT), Json.write(about));
+            // A VM that is suspended has only the seconds in which its node stops.
+            if (goesOn) {
+                SnapshotChecksums.write(unfinished);
+            }
             AtomicFiles.move(unfinished, folder);
             return read(folder);
         } finally {

@@ -1,0 +1,44 @@
+package network.mycelium.containers.machines.qemu;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SnapshotChecksumsTest {
+    private static final List<String> FILES = List.of("memory", "devices", "disk/written", "disk/map");
+
+    @TempDir
+    Path folder;
+
+    private void assertRefused(String name) {
+        String why = assertThrows(IOException.class, () -> SnapshotChecksums.verify(folder))
+                .getMessage();
+        assertTrue(why.contains("its file " + name), why);
+    }
+
+    @Test
+    void a_file_that_was_changed_cut_or_lost_is_named() throws IOException {
+        Files.createDirectory(folder.resolve("disk"));
+        for (String name : FILES) {
+            Files.writeString(folder.resolve(name), "content");
+        }
+        SnapshotChecksums.verify(folder);
+        SnapshotChecksums.write(folder);
+        for (String name : FILES) {
+            for (String damaged : List.of("cOntent", "cont")) {
+                Files.writeString(folder.resolve(name), damaged);
+                assertRefused(name);
+            }
+            Files.delete(folder.resolve(name));
+            assertRefused(name);
+            Files.writeString(folder.resolve(name), "content");
+            SnapshotChecksums.verify(folder);
+        }
+    }
+}
