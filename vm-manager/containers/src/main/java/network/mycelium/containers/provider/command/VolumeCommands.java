@@ -197,6 +197,8 @@ public final class VolumeCommands implements CommandGroup {
     private Table list(String instance) {
         Table table = Table.of("name", "node", "copy", "used", "size", "written", "reachable");
         Optional<Deployment> deployment = pinned.deployed(instance);
+        var retained = new RetainedVolumes(
+                List.copyOf(new Directed().all(director.directives()).values()));
         Stream.concat(
                         copies().map(one -> new ReplicatedCommands.Row(
                                 one,
@@ -207,7 +209,7 @@ public final class VolumeCommands implements CommandGroup {
                 .forEach(one -> table.row(
                         one.copy().name(),
                         one.node(),
-                        one.state(),
+                        retained.shown(name(one.copy().name()), one.state()),
                         size(one.used()),
                         size(one.copy().capacity()),
                         one.copy().modified().truncatedTo(ChronoUnit.SECONDS),

@@ -46,6 +46,7 @@ final class SimulatedCluster {
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
     boolean hasMajority = true;
     boolean asTenant;
+    boolean isCollecting = true;
     List<String> problems = List.of();
     /// Objects that the controller's view lacks, although nobody deleted them.
     final Set<ObjectKey> lost = new HashSet<>();
@@ -72,7 +73,9 @@ final class SimulatedCluster {
     /// One pass, a second later.
     void pass() {
         now = now.plusSeconds(1);
-        collector.pass();
+        if (isCollecting) {
+            collector.pass();
+        }
         problems = controller.pass().problems();
     }
 

@@ -10,9 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import network.mycelium.kubernetes.core.api.DeleteOptions;
+import network.mycelium.kubernetes.core.api.GarbageCollector;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
+import network.mycelium.kubernetes.core.object.ObjectKey;
 import network.mycelium.kubernetes.core.workload.PodReplicas;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,6 +160,27 @@ class WorkloadStatusTest {
                 .containsExactly(PodReplicas.selector(before).orElseThrow());
         assertThat(Metadata.uid(pod())).isNotEqualTo(Metadata.uid(before));
         assertThat(Metadata.isTerminating(pod())).isFalse();
+    }
+
+    @Test
+    void a_namespace_that_is_deleted_object_by_object_restarts_nothing() {
+        GarbageCollector.ensureNamespace(cluster.writes, "shop");
+        cluster.apply(SimulatedCluster.workload("Deployment", "web", "", "", "")
+                .replace("metadata: {name: web}", "metadata: {name: web, namespace: shop}"));
+        cluster.settle();
+        JsonObject pod = cluster.store.list(Kind.POD, "shop").getFirst();
+
+        // The collector has come as far as the Pods.
+        cluster.isCollecting = false;
+        cluster.api.delete(ObjectKey.ofNamespace("shop"), DeleteOptions.BACKGROUND);
+        cluster.api.delete(ObjectKey.of(pod), DeleteOptions.BACKGROUND);
+        cluster.settle();
+
+        assertThat(cluster.natives.restarted).isEmpty();
+        assertThat(cluster.natives.signed).isEmpty();
+        cluster.isCollecting = true;
+        cluster.settle();
+        assertThat(cluster.names(Kind.NAMESPACE)).doesNotContain("shop");
     }
 
     @Test

@@ -94,13 +94,17 @@ final class NamespaceController {
                 .flatMap(kind -> view.list(kind, namespace).stream())
                 .toList();
         List<Long> data = DATA.stream().map(kind -> view.stamp(kind, namespace)).toList();
-        List<Object> inputs =
-                List.of(shared, data, versions(objects.stream().filter(object -> !Annotations.isDerived(object))));
+        // Its objects are deleted one by one, and a workload must not restart for each that it loses.
+        boolean isEnding = isTerminating(view, namespace);
+        List<Object> inputs = List.of(
+                shared, isEnding, data, versions(objects.stream().filter(object -> !Annotations.isDerived(object))));
         if (!inputs.equals(compiledFrom)) {
-            compiled = new NamespaceCompiler(view, namespace)
-                    .compileAll(instance -> deployed.containsKey(instance)
-                            ? deployed.get(instance).signed()
-                            : JsonObject.EMPTY);
+            compiled = isEnding
+                    ? List.of()
+                    : new NamespaceCompiler(view, namespace)
+                            .compileAll(instance -> deployed.containsKey(instance)
+                                    ? deployed.get(instance).signed()
+                                    : JsonObject.EMPTY);
             compiledFrom = inputs;
         }
         List<Optional<Findings.Obstacle>> obstacles = compiled.stream()
@@ -139,6 +143,12 @@ final class NamespaceController {
         var derived = new DerivedState(view, now, nodes);
         new NamespaceState(derived, namespace).derive(all, shown);
         return Optional.of(derived);
+    }
+
+    static boolean isTerminating(ObjectView view, String namespace) {
+        return view.get(ObjectKey.ofNamespace(namespace))
+                .filter(Metadata::isTerminating)
+                .isPresent();
     }
 
     /// Every write gives an object the highest version, and every deletion lowers the count.

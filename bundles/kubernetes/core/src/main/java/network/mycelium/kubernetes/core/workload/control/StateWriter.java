@@ -101,7 +101,9 @@ final class StateWriter {
                                     || !Metadata.uid(current).equals(uid)
                             ? current
                             : replaced(current, object));
-        } else if (key.kind() != Kind.POD || deletions.isDone(stored.get(), object, now)) {
+        } else if (key.kind() != Kind.POD
+                || NamespaceController.isTerminating(view, key.namespace())
+                || deletions.isDone(stored.get(), object, now)) {
             // The next pass creates its successor.
             writes.delete(key, uid);
         }

@@ -141,7 +141,8 @@ public final class WorkloadController {
     private void removeIfDeleted(NativeDeployment deployed, ObjectKey owner, List<String> problems) {
         Optional<JsonObject> object = store.get(owner);
         if (object.map(each -> Metadata.isTerminating(each) || Annotations.isDerived(each))
-                .orElseGet(() -> store.wasDeleted(owner))) {
+                        .orElseGet(() -> store.wasDeleted(owner))
+                || NamespaceController.isTerminating(store, owner.namespace())) {
             signer.delete(deployed)
                     .ifPresent(why -> problems.add("%s is not removed: %s".formatted(owner, why.message())));
         } else if (object.isEmpty()) {
