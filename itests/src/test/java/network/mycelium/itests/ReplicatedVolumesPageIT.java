@@ -17,14 +17,18 @@ import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Runs docs/replicated-volumes.md on three hosts, with the faults that it describes. The founder never fails.
 @Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("containers")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicatedVolumesPageIT {
     private static final String PAGE = "docs/replicated-volumes.md";
     private static final Duration LONGEST = Duration.ofMinutes(5);
@@ -205,6 +209,15 @@ class ReplicatedVolumesPageIT {
 
         assertThat(network.host(0).run("tar", "-xOf", file, "./file")).isEqualTo("unsynced\n");
         network.undeploy("last");
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void removing_the_primary_spore_names_the_deployments_that_need_it() throws Exception {
+        deploy("needy", "copies=1");
+
+        assertThat(founder.send("network", "undirect", "spores").ok().err())
+                .contains("containers/needy: ", "fencing lease", "its replicated volume");
     }
 
     @Test

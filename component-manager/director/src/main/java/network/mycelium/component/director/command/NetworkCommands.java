@@ -10,6 +10,7 @@ import static network.mycelium.node.command.ValueType.duration;
 import static network.mycelium.node.command.ValueType.integer;
 import static network.mycelium.node.command.ValueType.parsedBy;
 
+import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import network.mycelium.component.Dependents;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Director;
@@ -61,6 +63,9 @@ public final class NetworkCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile Statements statements;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Dependents> dependents = List.of();
 
     private final NetworkIdentity identity;
     private final RepositoryIndex index;
@@ -141,7 +146,8 @@ public final class NetworkCommands implements CommandGroup {
     public CommandList commands() {
         Command undirect = aboutDirective("undirect", "Remove a directive; nodes unload what nothing else needs")
                 .alias("unschedule")
-                .runs(a -> undirect(a.text("COMPONENT")));
+                .option("--yes", "Do not ask if workloads depend on the component")
+                .runs(this::undirect);
         Command pause = aboutDirective("pause", "Pause a rollout; no further node changes its version")
                 .topic(ROLLOUTS)
                 .runs(a -> again(a.text("COMPONENT"), d -> d.with(rollout(d).paused(true))));
@@ -287,7 +293,9 @@ public final class NetworkCommands implements CommandGroup {
         return hours;
     }
 
-    private Object undirect(String component) throws Exception {
+    private Object undirect(Arguments a, PrintStream out) throws Exception {
+        String component = a.text("COMPONENT");
+        Dependents.confirm(find(component).isPresent() ? dependents : List.of(), component, a, out);
         NetworkIdentity.needed(director).withdraw(component);
         Statements said = NetworkIdentity.needed(statements);
         return said.waits("directive", component)

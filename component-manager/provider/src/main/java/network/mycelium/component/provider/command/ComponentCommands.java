@@ -5,7 +5,6 @@ import static network.mycelium.node.command.ValueType.keyword;
 
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +21,7 @@ import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentHistory;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.ComponentStatus;
+import network.mycelium.component.Dependents;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Plan;
 import network.mycelium.component.UpdateOrder;
@@ -70,6 +70,9 @@ public final class ComponentCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile CurrentChange current;
+
+    @Reference(cardinality = ReferenceCardinality.MULTIPLE, policy = ReferencePolicy.DYNAMIC)
+    volatile List<Dependents> dependents = List.of();
 
     @Activate
     public ComponentCommands(
@@ -155,6 +158,8 @@ public final class ComponentCommands implements CommandGroup {
         if (kind == Change.Kind.UPDATE || kind == Change.Kind.ROLLBACK) {
             command = command.option(
                     "--order ORDER", ORDER, "Whether the running version stops before the other one starts");
+        } else if (kind == Change.Kind.UNLOAD) {
+            command = command.option("--yes", "Do not ask if workloads depend on the component");
         }
         return command.access(Access.STANDARD)
                 .answers("{component, version, installed:texts, removed:texts, restarted:texts, warnings:texts} | "
@@ -256,14 +261,18 @@ public final class ComponentCommands implements CommandGroup {
                 change, arguments.has("--json") ? ComponentManager.Progress.NONE : text -> out.println("  " + text));
     }
 
-    private Object apply(Change change, Arguments arguments, PrintStream out) throws ComponentException {
+    private Object apply(Change change, Arguments arguments, PrintStream out) throws Exception {
         if (arguments.has("--dry-run")) {
             return show(plan(change, arguments, out));
         }
         awaitOtherChange(arguments.has("--json") ? _ -> {} : out::println);
         for (int tries = 1; ; tries++) {
             try {
-                return run(plan(change, arguments, out), arguments, out);
+                Plan plan = plan(change, arguments, out);
+                if (tries == 1 && change.kind() == Change.Kind.UNLOAD && !plan.changesNoBundle()) {
+                    Dependents.confirm(dependents, plan.component(), arguments, out);
+                }
+                return run(plan, arguments, out);
             } catch (ComponentException e) {
                 // The network directs something meanwhile. Nobody chose this very plan, so a newer one does.
                 if (e.kind() != ComponentException.Kind.STALE || tries == MOST_PLANS) {
@@ -296,7 +305,7 @@ public final class ComponentCommands implements CommandGroup {
     private Object run(Plan plan, Arguments arguments, PrintStream out) throws ComponentException {
         boolean quiet = arguments.has("--json");
         if (!quiet) {
-            out.println(sentence(plan));
+            out.println(PlanText.sentence(plan));
             plan.warnings().forEach(warning -> out.println("Warning: " + warning + "."));
         }
         manager.run(
@@ -314,34 +323,7 @@ public final class ComponentCommands implements CommandGroup {
         values.put("removed", plan.stop());
         values.put("restarted", plan.restart());
         values.put("warnings", plan.warnings());
-        return quiet ? Table.single(values) : done(plan);
-    }
-
-    private static String sentence(Plan plan) {
-        if (plan.changesNoBundle()) {
-            return "Plan for " + plan.component() + ": no bundle changes.";
-        }
-        List<String> parts = new ArrayList<>();
-        parts.add("fetch " + plan.fetch().size() + " (" + plan.fetchBytes() + " bytes)");
-        parts.add("install " + plan.install().size());
-        parts.add("remove " + plan.stop().size());
-        parts.add("restart " + (plan.restart().isEmpty() ? "none" : String.join(", ", plan.restart())));
-        return "Plan for " + plan.component() + ": " + String.join(", ", parts) + ".";
-    }
-
-    private static String done(Plan plan) {
-        String what = plan.component() + (plan.version().isEmpty() ? "" : " " + plan.version());
-        return switch (plan.change().kind()) {
-            case LOAD -> what + " is loaded.";
-            case UNLOAD -> what + " is unloaded.";
-            case UPDATE -> {
-                if (!plan.changesNoBundle()) {
-                    yield what + " runs now.";
-                }
-                yield plan.warnings().isEmpty() ? what + " is the newest." : what + " is unchanged.";
-            }
-            case ROLLBACK -> what + " runs again.";
-        };
+        return quiet ? Table.single(values) : PlanText.done(plan);
     }
 
     private Object why(String name) throws ComponentException {
