@@ -55,9 +55,13 @@ public record ReplicatedImports(ReplicatedCopies copies, VolumeStore local) {
         }
         try {
             stop.await();
-            VolumeRecord record = idle(name);
-            VolumeRecord next = record.force(self, bytes, System.currentTimeMillis());
-            copies.replace(text, record, next);
+            VolumeRecord record;
+            VolumeRecord next;
+            // A rebuild may change the record meanwhile.
+            do {
+                record = idle(name);
+                next = record.force(self, bytes, System.currentTimeMillis());
+            } while (!copies.records.replace(text, record, next).equals(next));
             copies.follow(Map.of(text, next));
         } catch (IOException e) {
             throw new IOException(
