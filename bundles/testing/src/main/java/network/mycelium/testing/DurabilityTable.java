@@ -27,7 +27,11 @@ public final class DurabilityTable {
         DEATH,
         PARTITION,
         REVOKE,
-        RELOAD
+        RELOAD,
+        /// The node's disk goes back to the [Cluster#snapshot], and nothing on it shows that.
+        ROLLBACK,
+        /// The [Cluster#snapshot] boots beside the node, with the same key.
+        CLONE
     }
 
     /// What a client finds.
@@ -47,10 +51,13 @@ public final class DurabilityTable {
         /// Lets simulated time pass.
         void advance(int seconds);
 
+        /// Copies the whole disk of the node that will leave. Writes continue afterwards.
+        void snapshot();
+
         /// Applies the departure to a node that holds the state.
         void leave(Departure departure);
 
-        /// Undoes the departure as an operator would: the node returns with its disk.
+        /// Undoes the departure as an operator would: the node returns with its disk, or its clone stops.
         void recover(Departure departure);
 
         /// Lets the network settle, and reads.
@@ -75,6 +82,11 @@ public final class DurabilityTable {
         assertInstanceOf(Served.class, cluster.read(), "before " + departure);
         write(cluster, "before", acknowledged, random);
         assertFalse(acknowledged.isEmpty(), "no write was acknowledged before " + departure);
+
+        if (departure == Departure.ROLLBACK || departure == Departure.CLONE) {
+            cluster.snapshot();
+            write(cluster, "since", acknowledged, random);
+        }
 
         cluster.leave(departure);
         write(cluster, "during", acknowledged, random);

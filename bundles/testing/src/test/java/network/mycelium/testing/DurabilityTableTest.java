@@ -45,15 +45,30 @@ class DurabilityTableTest {
         });
     }
 
+    @Test
+    void state_that_goes_back_to_its_snapshot_fails() {
+        assertFails("acknowledged writes are missing after ROLLBACK", Departure.ROLLBACK, new OneDisk("unused") {
+            @Override
+            public void leave(Departure departure) {
+                values.retainAll(snapshot);
+            }
+        });
+    }
+
     private static void assertFails(String expected, Cluster cluster) {
+        assertFails(expected, Departure.DEATH, cluster);
+    }
+
+    private static void assertFails(String expected, Departure departure, Cluster cluster) {
         String message = assertThrows(
-                        AssertionError.class, () -> DurabilityTable.check(cluster, Departure.DEATH, new Random(1)))
+                        AssertionError.class, () -> DurabilityTable.check(cluster, departure, new Random(1)))
                 .getMessage();
         assertTrue(message.contains(expected), message);
     }
 
     private static class OneDisk implements Cluster {
         final Set<String> values = new HashSet<>();
+        final Set<String> snapshot = new HashSet<>();
         private final String reason;
         private boolean away;
 
@@ -68,6 +83,11 @@ class DurabilityTableTest {
 
         @Override
         public void advance(int seconds) {}
+
+        @Override
+        public void snapshot() {
+            snapshot.addAll(values);
+        }
 
         @Override
         public void leave(Departure departure) {

@@ -1,6 +1,7 @@
 package network.mycelium.component.director;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import network.mycelium.component.Directive.Once;
 import network.mycelium.component.Directive.State;
 import network.mycelium.component.director.StatefulNetwork.Node;
 import network.mycelium.component.director.StatefulWorkload.Kind;
+import network.mycelium.component.director.state.Inventory;
 import network.mycelium.testing.DurabilityTable;
 import network.mycelium.testing.DurabilityTable.Departure;
 import network.mycelium.testing.DurabilityTable.Outcome;
@@ -62,6 +64,9 @@ class PlacementDurabilityTest {
         private final Set<String> unsaved = new HashSet<>();
         private Node left;
         private boolean mustWait;
+        private Runnable restore;
+        private long snapshotMillis;
+        private Inventory cloned;
 
         Deployed(Kind kind, long seed) {
             this.kind = kind;
@@ -84,6 +89,40 @@ class PlacementDurabilityTest {
         }
 
         @Override
+        public void snapshot() {
+            restore = network.serving().getFirst().snapshot();
+            snapshotMillis = network.now;
+            Node node = network.serving().getFirst();
+            Inventory own = node.ledger.inventories().stream()
+                    .filter(one -> one.peer().equals(node.peer))
+                    .findFirst()
+                    .orElseThrow();
+            cloned = new Inventory(own.peer(), own.name(), own.version() + 1_000, own.bindings(), own.copies());
+        }
+
+        /// The manual states that data with a single copy goes back with its disk.
+        private void rollBack() {
+            left.kill();
+            advance(30);
+            restore.run();
+            left.boot();
+            written.forEach((value, at) -> {
+                if (kind != Kind.NETWORK_VOLUME && kind != Kind.REPLICATED_VM && at >= snapshotMillis) {
+                    unsaved.add(value);
+                }
+            });
+        }
+
+        /// A clone reaches the others only through its inventory, which is old and has a higher version.
+        private void startClone() {
+            for (Node node : network.nodes) {
+                if (!node.equals(left)) {
+                    assertDoesNotThrow(() -> node.ledger.merge(cloned));
+                }
+            }
+        }
+
+        @Override
         public void leave(Departure departure) {
             left = network.serving().getFirst();
             Map<String, String> there = Map.of("node", "n" + left.number);
@@ -97,6 +136,7 @@ class PlacementDurabilityTest {
                 }
                 case DEATH, REVOKE -> left.kill();
                 case PARTITION -> left.side = 1;
+                case ROLLBACK, CLONE -> {}
             }
             left.revoked = departure == Departure.REVOKE;
             mustWait = (kind.state == State.Kind.PER_REPLICA || kind.isPath())
@@ -106,13 +146,18 @@ class PlacementDurabilityTest {
                 left.boot();
             }
             if (kind == Kind.NETWORK_VOLUME
-                    && Set.of(Departure.DEATH, Departure.REVOKE, Departure.PARTITION)
+                    && Set.of(Departure.DEATH, Departure.REVOKE, Departure.PARTITION, Departure.ROLLBACK)
                             .contains(departure)) {
                 written.forEach((value, at) -> {
                     if (network.now - at <= StatefulWorkload.SAVE_MILLIS) {
                         unsaved.add(value);
                     }
                 });
+            }
+            if (departure == Departure.ROLLBACK) {
+                rollBack();
+            } else if (departure == Departure.CLONE) {
+                startClone();
             }
             advance(1);
         }

@@ -105,6 +105,17 @@ final class StatefulNetwork {
             workload.crash();
         }
 
+        /// Copies the disk. The result puts that copy back.
+        Runnable snapshot() {
+            Map<String, Inventory> inventories = Map.copyOf(disk);
+            Runnable data = workload.snapshot();
+            return () -> {
+                disk.clear();
+                disk.putAll(inventories);
+                data.run();
+            };
+        }
+
         boolean reaches(Node other) {
             return alive && other.alive && side == other.side && !revoked && !other.revoked;
         }

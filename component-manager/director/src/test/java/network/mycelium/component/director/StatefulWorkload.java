@@ -135,6 +135,17 @@ final class StatefulWorkload implements StateHolder {
         writtenMillis = atMillis;
     }
 
+    /// Copies what is on the disk. The result puts that copy back.
+    Runnable snapshot() {
+        Set<String> values = Set.copyOf(data);
+        long written = writtenMillis;
+        long saved = savedMillis;
+        return () -> {
+            inherit(values, written);
+            savedMillis = saved;
+        };
+    }
+
     boolean write(String value) {
         if (standby != null) {
             if (!node.reaches(standby)) {

@@ -20,6 +20,7 @@ public abstract class SimulatedMembers<N> implements DurabilityTable.Cluster {
     protected final Random random;
     private final List<N> nodes = new ArrayList<>();
     private final Function<Random, N> create;
+    private N snapshot;
     private boolean isFirstDown;
     private boolean isPartitioned;
 
@@ -37,6 +38,9 @@ public abstract class SimulatedMembers<N> implements DurabilityTable.Cluster {
 
     protected abstract Set<String> read(N node);
 
+    /// A node that starts from a copy of the other's disk.
+    protected abstract N copy(N node);
+
     private List<N> reachable(int node) {
         return IntStream.range(isFirstDown ? 1 : 0, nodes.size())
                 .filter(other -> other != node && (!isPartitioned || (other < 2) == (node < 2)))
@@ -46,9 +50,14 @@ public abstract class SimulatedMembers<N> implements DurabilityTable.Cluster {
 
     @Override
     public boolean write(String value) {
-        int writer = isFirstDown || random.nextBoolean() ? 2 : 0;
+        int first = nodes.getLast().equals(snapshot) && random.nextBoolean() ? nodes.size() - 1 : 0;
+        int writer = isFirstDown || random.nextBoolean() ? 2 : first;
         write(nodes.get(writer), value);
-        List<N> others = reachable(writer);
+        List<N> others = new ArrayList<>(reachable(writer));
+        if (snapshot != null) {
+            // A node does not connect to its own key.
+            others.removeIf(other -> writer != 2 && (other.equals(snapshot) || other.equals(nodes.getFirst())));
+        }
         pull(others.get(random.nextInt(others.size())), nodes.get(writer));
         return true;
     }
@@ -62,6 +71,11 @@ public abstract class SimulatedMembers<N> implements DurabilityTable.Cluster {
     }
 
     @Override
+    public void snapshot() {
+        snapshot = copy(nodes.getFirst());
+    }
+
+    @Override
     public void leave(Departure departure) {
         switch (departure) {
             case REBALANCE -> nodes.add(create.apply(random));
@@ -71,6 +85,11 @@ public abstract class SimulatedMembers<N> implements DurabilityTable.Cluster {
                 isFirstDown = true;
                 nodes.set(0, create.apply(random));
             }
+            case ROLLBACK -> {
+                nodes.set(0, snapshot);
+                nodes.forEach(this::restart);
+            }
+            case CLONE -> nodes.add(snapshot);
             case RELOAD -> nodes.forEach(this::restart);
         }
     }
@@ -79,6 +98,9 @@ public abstract class SimulatedMembers<N> implements DurabilityTable.Cluster {
     public void recover(Departure departure) {
         isFirstDown = false;
         isPartitioned = false;
+        if (departure == Departure.CLONE) {
+            nodes.removeLast();
+        }
         restart(nodes.getFirst());
     }
 

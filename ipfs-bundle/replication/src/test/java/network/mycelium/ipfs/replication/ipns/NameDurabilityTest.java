@@ -32,6 +32,11 @@ class NameDurabilityTest {
         }
 
         @Override
+        protected SimulatedRecords copy(SimulatedRecords node) {
+            return node.copy();
+        }
+
+        @Override
         protected void restart(SimulatedRecords node) {
             node.restart();
         }

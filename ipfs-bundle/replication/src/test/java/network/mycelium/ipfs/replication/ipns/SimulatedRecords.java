@@ -52,6 +52,15 @@ final class SimulatedRecords {
         records = new IpnsRecords(open(), () -> now, limit);
     }
 
+    /// A node that starts from a copy of this disk.
+    SimulatedRecords copy() {
+        var copy = new SimulatedRecords(limit);
+        copy.disk.putAll(disk);
+        copy.next = next;
+        copy.restart();
+        return copy;
+    }
+
     static IpnsKey key(String seed) {
         return IpnsKey.ed25519(Arrays.copyOf(seed.getBytes(UTF_8), 32));
     }

@@ -37,6 +37,11 @@ class FilesDurabilityTest {
         }
 
         @Override
+        protected SimulatedReplica copy(SimulatedReplica node) {
+            return node.copy();
+        }
+
+        @Override
         protected void restart(SimulatedReplica node) {
             node.restart();
         }

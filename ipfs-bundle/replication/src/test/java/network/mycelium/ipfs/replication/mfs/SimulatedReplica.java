@@ -46,6 +46,14 @@ final class SimulatedReplica implements VersionStore {
         replica = new TreeReplica(this, random.nextLong());
     }
 
+    /// A node that starts from a copy of this disk.
+    SimulatedReplica copy() {
+        var copy = new SimulatedReplica(random);
+        copy.disk.putAll(disk);
+        copy.pins.addAll(pins);
+        return copy;
+    }
+
     @Override
     public Workspace open(Duration timeout) {
         return new Workspace() {

@@ -2,6 +2,8 @@ package network.mycelium.spores.core.raft;
 
 import java.util.HashMap;
 import java.util.Map;
+import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.membership.Quorum.Result;
 import network.mycelium.spores.core.raft.message.Message;
 import network.mycelium.spores.core.raft.message.Message.VoteRequest;
 import network.mycelium.spores.core.raft.message.Message.VoteResponse;
@@ -12,6 +14,10 @@ final class Candidate implements Role {
     private final boolean pre;
     private final boolean transfer;
     private final Map<String, Boolean> votes = new HashMap<>();
+
+    /// The votes of those that cannot have forgotten anything: see [RestartWait].
+    private final Map<String, Boolean> certain = new HashMap<>();
+
     private long deadline;
     private boolean asked;
 
@@ -20,9 +26,6 @@ final class Candidate implements Role {
         this.pre = pre;
         this.transfer = transfer;
         this.deadline = replica.retryDeadline();
-        if (!pre) {
-            replica.ballot(replica.term() + 1, replica.self);
-        }
     }
 
     /// Asks. A vote waits until term, own vote and log are on the disk: after a crash this node must not get votes for
@@ -33,6 +36,10 @@ final class Candidate implements Role {
         } else {
             replica.journal.whenSynced(this::ask);
         }
+    }
+
+    boolean isPreVote() {
+        return pre;
     }
 
     private void ask() {
@@ -48,22 +55,35 @@ final class Candidate implements Role {
                 replica.output.send(member, request);
             }
         }
-        count(replica.self, true);
+        count(replica.self, true, replica.restart.isRestarted());
     }
 
-    private void count(String voter, boolean granted) {
+    private void count(String voter, boolean granted, boolean restarted) {
         votes.put(voter, granted);
+        certain.put(voter, granted && !restarted);
+        if (!granted) {
+            replica.restart.extend(replica.now(), replica.electionMillis());
+        }
         switch (replica.configuration().vote(votes)) {
             case WON -> {
-                if (pre) {
-                    replica.stand(false, false);
-                } else {
+                if (!pre) {
                     replica.lead();
+                } else if (replica.configuration().vote(certain) == Result.WON || isUnanimous()) {
+                    replica.stand(false, false);
+                } else if (replica.restart.isOver(replica.now())) {
+                    replica.standAfterGap();
                 }
             }
             case LOST -> replica.follow(replica.term(), "");
             case PENDING -> {}
         }
+    }
+
+    /// A sole voter proves nothing by agreeing with itself: it may have forgotten that others joined.
+    private boolean isUnanimous() {
+        Configuration group = replica.configuration();
+        return !replica.isSoleVoter()
+                && group.members().stream().filter(group::votes).allMatch(voter -> votes.getOrDefault(voter, false));
     }
 
     @Override
@@ -104,7 +124,9 @@ final class Candidate implements Role {
     @Override
     public void receive(String from, Message message) {
         if (message instanceof VoteResponse response && response.pre() == pre) {
-            count(from, response.granted());
+            // Otherwise the vote was meant for another copy of this node, which has a later log.
+            boolean fits = !replica.log.isBefore(response.lastIndex(), response.lastTerm());
+            count(from, response.granted() && fits, response.restarted());
         }
     }
 }

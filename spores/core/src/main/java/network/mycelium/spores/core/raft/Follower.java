@@ -106,6 +106,11 @@ final class Follower implements Role {
         if (replica.log.lastTerm() == replica.term()) {
             replica.commit(heartbeat.commit());
         }
+        if (heartbeat.commit() > replica.log.last()) {
+            replica.restart.restarted(true);
+        } else if (replica.log.lastTerm() == replica.term() && replica.log.last() >= heartbeat.leaderCommit()) {
+            replica.restart.restarted(false);
+        }
         // It may have forgotten its vote of this term, too, and must not give a second one.
         if (heartbeat.commit() > replica.log.last() && replica.vote().isEmpty()) {
             replica.ballot(replica.term(), from);
@@ -126,6 +131,8 @@ final class Follower implements Role {
                 return;
             }
         }
+        replica.divergence.compare(append.previousIndex(), append.previousTerm());
+        append.entries().forEach(entry -> replica.divergence.compare(entry.index(), entry.term()));
         if (append.previousIndex() < replica.commit()) {
             accept(from, replica.commit());
             return;
@@ -149,6 +156,7 @@ final class Follower implements Role {
     }
 
     private void assemble(String from, SnapshotChunk chunk) {
+        replica.divergence.compare(chunk.index(), chunk.lastTerm());
         if (chunk.index() <= replica.commit()) {
             accept(from, replica.commit());
             return;

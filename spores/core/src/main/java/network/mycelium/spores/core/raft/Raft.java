@@ -61,6 +61,12 @@ public final class Raft {
         /// A follower has lost entries that it acknowledged. The leader sends them again by itself.
         default void rolledBack(String member, long acknowledged, long last) {}
 
+        /// The leader's log is about to replace entries that may have been acknowledged, because a voter's disk went
+        /// back in time. Retain them durably before returning, or throw, which must stop the node.
+        ///
+        /// @param committed whether that is certain
+        default void dropping(DurableState state, boolean committed) {}
+
         /// A committed configuration lacks this node, although the one in its log has it.
         default void removed() {}
     }
@@ -72,7 +78,7 @@ public final class Raft {
     /// Elections alone never take a member so many terms ahead of another. A message that says so would use up all
     /// terms
     /// that there are.
-    static final long MAX_TERMS_AHEAD = 1 << 20;
+    static final long MAX_TERMS_AHEAD = 1 << 26;
 
     private final Replica replica;
 
@@ -84,6 +90,18 @@ public final class Raft {
     }
 
     // Events.
+
+    /// The journal comes from a disk, which may have gone back in time. Until this node has caught up with a leader,
+    /// an election that depends on its vote first waits for all voters. Call it before any other event.
+    public void restarted() {
+        replica.restart.restarted(true);
+    }
+
+    /// Extends that wait by some seconds: a node that may have a later log is reachable.
+    public void extendRestartWait(long now) {
+        replica.now(now);
+        replica.restart.extend(replica.now(), replica.electionMillis());
+    }
 
     /// When [#tick] is wanted at the latest, unless something happens before.
     public long deadline() {
@@ -186,19 +204,27 @@ public final class Raft {
                 ? request.term() > replica.term()
                 : replica.vote().equals(from)
                         || replica.vote().isEmpty() && replica.role().leader().isEmpty();
-        boolean fresh = request.lastTerm() > replica.log.lastTerm()
-                || request.lastTerm() == replica.log.lastTerm() && request.lastIndex() >= replica.log.last();
-        if (!free || !fresh) {
+        if (!free || replica.log.isAfter(request.lastIndex(), request.lastTerm())) {
             replica.output.send(from, new VoteResponse(replica.term(), request.pre(), false));
         } else if (request.pre()) {
-            replica.output.send(from, new VoteResponse(request.term(), true, true));
+            replica.output.send(from, grant(request));
             replica.role().preVoteGranted();
         } else {
             replica.ballot(request.term(), from);
             replica.follow(request.term(), "");
-            var granted = new VoteResponse(request.term(), false, true);
+            VoteResponse granted = grant(request);
             replica.journal.whenSynced(() -> replica.output.send(from, granted));
         }
+    }
+
+    private VoteResponse grant(VoteRequest request) {
+        return new VoteResponse(
+                request.term(),
+                request.pre(),
+                true,
+                replica.restart.isRestarted(),
+                replica.log.last(),
+                replica.log.lastTerm());
     }
 
     // Wishes.
@@ -240,7 +266,13 @@ public final class Raft {
     /// else should: it costs the others an election.
     public void takeOver(long now) {
         replica.now(now);
-        if (!(replica.role() instanceof Leader) && replica.mayStand()) {
+        boolean stands = replica.role() instanceof Candidate candidate && !candidate.isPreVote();
+        if (stands || replica.role() instanceof Leader || !replica.mayStand()) {
+            return;
+        }
+        if (replica.restart.isRestarted() && replica.isSoleVoter() && replica.log.lastTerm() > 0) {
+            replica.standAfterGap();
+        } else {
             replica.stand(false, true);
         }
     }

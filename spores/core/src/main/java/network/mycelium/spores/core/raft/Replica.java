@@ -1,5 +1,6 @@
 package network.mycelium.spores.core.raft;
 
+import java.util.Map;
 import java.util.random.RandomGenerator;
 import network.mycelium.spores.core.raft.log.DurableState;
 import network.mycelium.spores.core.raft.log.Entry;
@@ -9,6 +10,7 @@ import network.mycelium.spores.core.raft.log.JournalRecord;
 import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
 import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.membership.Quorum;
 import network.mycelium.support.journal.Journal;
 
 /// What a node has whatever its role is: term and vote, log, configuration, and how far it applied. The role changes
@@ -24,6 +26,8 @@ final class Replica {
     final EntryLog log;
     final Memberships memberships;
     final ElectionTimeout timeout;
+    final RestartWait restart;
+    final Divergence divergence;
     private final RandomGenerator random;
     private Ballot ballot;
     private Snapshot snapshot;
@@ -69,6 +73,8 @@ final class Replica {
             log.put(entry);
             memberships.put(entry);
         }
+        this.restart = new RestartWait(config);
+        this.divergence = new Divergence(this, ballot.commit());
         this.role = new Follower(this, "");
     }
 
@@ -111,6 +117,7 @@ final class Replica {
     void leaderHeard() {
         leaderLiveUntil = now + electionMillis();
         timeout.succeeded();
+        restart.end();
         hurryUntil = 0;
     }
 
@@ -137,7 +144,7 @@ final class Replica {
 
     /// Decided once in a term; on the disk before anybody hears of it.
     void ballot(long term, String vote) {
-        ballot = new Ballot(term, vote);
+        ballot = new Ballot(term, vote, divergence.committed());
         journal.write(ballot);
     }
 
@@ -163,8 +170,24 @@ final class Replica {
         return configuration().votes(self) || memberships.at(commit).votes(self);
     }
 
+    boolean isSoleVoter() {
+        return configuration().vote(Map.of(self, true)) == Quorum.Result.WON;
+    }
+
     /// Stands for election.
     void stand(boolean pre, boolean transfer) {
+        stand(pre, transfer, 1);
+    }
+
+    /// Stands after a [RestartWait], in a term that no absent voter is likely to have used.
+    void standAfterGap() {
+        stand(false, false, RestartWait.gap(isSoleVoter(), random));
+    }
+
+    private void stand(boolean pre, boolean transfer, long terms) {
+        if (!pre) {
+            ballot(term() + terms, self);
+        }
         var candidate = new Candidate(this, pre, transfer);
         become(candidate);
         candidate.begin();
@@ -173,6 +196,8 @@ final class Replica {
     void lead() {
         timeout.adopt(0);
         timeout.succeeded();
+        restart.end();
+        restart.restarted(false);
         var leader = new Leader(this);
         become(leader);
         leader.begin();
@@ -180,6 +205,7 @@ final class Replica {
 
     /// Ends a turn, and times the sync of its records.
     void flush() {
+        divergence.flush();
         if (!timing && journal.written() > timed) {
             timing = true;
             timed = journal.written();
@@ -213,6 +239,9 @@ final class Replica {
     void put(Entry entry) {
         if (entry.index() <= commit && log.term(entry.index()) != entry.term() && entry.index() >= log.first()) {
             throw new IllegalStateException("entry " + entry.index() + " is committed and cannot be replaced");
+        }
+        if (entry.index() >= log.first() && entry.index() <= log.last() && log.term(entry.index()) != entry.term()) {
+            divergence.truncating();
         }
         if (log.put(entry)) {
             Configuration before = configuration();
@@ -272,9 +301,28 @@ final class Replica {
 
     /// Takes a snapshot of a leader in place of the log up to it.
     void install(Snapshot received) {
+        if (log.term(received.index()) != received.term()) {
+            divergence.truncating();
+        }
+        replace(received);
+    }
+
+    /// Drops the log and the application's state, and keeps term and vote. A sole voter also forgets its group, which
+    /// it could otherwise lead with an empty log.
+    void clear() {
+        replace(Snapshot.first(isSoleVoter() ? Configuration.NONE : configuration()));
+        restart.restarted(true);
+        output.changed(status());
+    }
+
+    DurableState state() {
+        return new DurableState(ballot, snapshot, log.range(snapshot.index() + 1, log.last()));
+    }
+
+    private void replace(Snapshot received) {
         log.restore(received);
-        keep(received);
         commit = received.index();
+        keep(received);
         output.restore(received);
     }
 
@@ -284,7 +332,7 @@ final class Replica {
         memberships.restore(next, log.last());
         long before = journal.written();
         journal.write(next);
-        journal.write(ballot);
+        ballot(term(), vote());
         log.range(next.index() + 1, log.last()).forEach(journal::write);
         journal.whenSynced(() -> output.discard(before));
     }

@@ -23,6 +23,8 @@
 /// rolled back, and the leader replicates to it again.
 /// 17. The election timeout follows the measured delays. A node that was paused itself waits once more.
 /// 18. A removed member gets no more entries. The leader can notify it once the removal is committed.
+/// 19. A majority that includes restarted voters waits for all voters, and without them skips a random number of terms.
+/// 20. A follower whose committed entries the leader lacks hands its log to the application before it drops them.
 ///
 /// # What always holds
 /// - A term has one leader at most.

@@ -53,10 +53,10 @@ class ElectionTest {
         world.receive(node, "c", request(3, 9, 2));
         assertThat(world.take()).containsExactly(new VoteResponse(3, false, false));
         world.sync(node);
-        assertThat(world.take()).containsExactly(new VoteResponse(3, false, true));
+        assertThat(world.take()).containsExactly(new VoteResponse(3, false, true, false, 3, 2));
         world.receive(node, "b", request(3, 3, 2));
         world.sync(node);
-        assertThat(world.take()).containsExactly(new VoteResponse(3, false, true));
+        assertThat(world.take()).containsExactly(new VoteResponse(3, false, true, false, 3, 2));
     }
 
     @Test
@@ -79,7 +79,7 @@ class ElectionTest {
         assertThat(node.status().leader()).isEqualTo("b");
         world.receive(node, "c", new VoteRequest(3, 9, 9, false, true));
         world.sync(node);
-        assertThat(world.take()).containsExactly(new VoteResponse(3, false, true));
+        assertThat(world.take()).containsExactly(new VoteResponse(3, false, true, false, 3, 2));
     }
 
     @Test

@@ -87,12 +87,14 @@ class FollowerTest {
     }
 
     @Test
-    void what_is_committed_is_never_replaced() {
+    void what_is_committed_is_retained_before_a_leader_replaces_it() {
         world.receive(node, "b", new Append(3, 3, 2, List.of(), 3));
-        world.receive(node, "b", new Append(3, 1, 1, List.of(entry(2, 3)), 3));
-        world.sync(node);
-        assertThat(world.take()).contains(new AppendResponse(3, true, 3, 0, 0));
         assertThatThrownBy(() -> node.compact(4, new byte[0])).hasMessageContaining("3 is committed");
+        world.receive(node, "b", new Append(3, 1, 1, List.of(entry(2, 3)), 3));
+        assertThat(world.diverged)
+                .singleElement()
+                .satisfies(state -> assertThat(state.entries()).hasSize(3));
+        assertThat(world.restored).extracting(Snapshot::index).containsExactly(0L);
     }
 
     private static SnapshotChunk chunk(Snapshot snapshot, int from, int to) {

@@ -22,6 +22,7 @@ final class Recorder implements Raft.Output {
     final List<Entry> committed = new ArrayList<>();
     final List<Snapshot> restored = new ArrayList<>();
     final List<Long> readable = new ArrayList<>();
+    final List<DurableState> diverged = new ArrayList<>();
     boolean removed;
     long position;
     long discarded;
@@ -97,6 +98,13 @@ final class Recorder implements Raft.Output {
     @Override
     public void readable(long read) {
         readable.add(read);
+    }
+
+    @Override
+    public void dropping(DurableState state, boolean isCommitted) {
+        if (isCommitted) {
+            diverged.add(state);
+        }
     }
 
     @Override

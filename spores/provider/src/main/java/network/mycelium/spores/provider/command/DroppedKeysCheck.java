@@ -10,7 +10,7 @@ import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 
-/// Whether this node has saved changes that `spore force` dropped, until an operator has dealt with them.
+/// Whether this node has saved changes that the group lost, until an operator has dealt with them.
 @Component
 public final class DroppedKeysCheck implements HealthCheck {
     private final SavedKeys saved;
@@ -29,7 +29,8 @@ public final class DroppedKeysCheck implements HealthCheck {
     public Finding look() throws IOException {
         List<Problem> problems = saved.diverged().stream()
                 .map(file -> new Problem(
-                        "a forced group lacks changes that this node had; its keys are saved in " + file,
+                        "the Raft group lacks changes that this node had, because it was forced or a voter's disk"
+                                + " went back in time; this node's keys are saved in " + file,
                         "restore them on an operator's node with `spore restore FILE --merge` if needed, then move or"
                                 + " delete the file"))
                 .toList();

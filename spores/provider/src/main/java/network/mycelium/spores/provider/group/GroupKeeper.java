@@ -20,6 +20,7 @@ import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.provider.group.GroupLogs.Journal;
 import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.raft.Peers;
+import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.surroundings.ClusterView;
 import network.mycelium.spores.provider.surroundings.Founding;
@@ -42,6 +43,10 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     }
 
     private static final long ACCEPTED_SECONDS = 5;
+
+    /// How long a reachable node may take to join an election.
+    private static final long START_MILLIS = 60_000;
+
     private static final Logger LOG = System.getLogger(GroupKeeper.class.getName());
 
     private record Member(Journal journal, String name, Group group) {}
@@ -57,6 +62,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     private volatile Member member;
     private volatile String why = "the component spores is starting";
     private long led;
+    private boolean wasLed;
 
     /// @param leaderTimeout after this long without a leader, a member checks whether it still belongs to the
     ///     group
@@ -169,12 +175,9 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
     private void resume(Journal journal) {
         String name = name(journal);
         Group group = members.start(journal.group(), name, logs.open(journal));
-        if (group.status().configuration().voters().equals(Set.of(name))) {
-            // Nobody else can lead: it need not wait for silence.
-            group.takeOver();
-        }
         member = new Member(journal, name, group);
         led = clock.getAsLong();
+        wasLed = false;
         LOG.log(Level.INFO, "this node is a member of the group {0} as {1}", journal.group(), name);
     }
 
@@ -201,6 +204,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
             tell("this node's Raft member has stopped: " + stopped.get());
         } else if (!status.leader().isEmpty()) {
             led = clock.getAsLong();
+            wasLed = true;
             tell("");
             return status.leads() && change(own, status.configuration());
         } else if (status.configuration().members().contains(own.name())) {
@@ -246,6 +250,16 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
 
     /// There is no leader, or this node was removed and did not hear of it.
     private void await(Member own, Configuration configuration) {
+        Position last = own.group().last();
+        LaterLogs later = LaterLogs.of(network, own.journal().group(), configuration, last, wasLed);
+        boolean founds =
+                network.founding().filter(said -> said.begins(own.name(), last)).isPresent();
+        if (configuration.voters().equals(Set.of(own.name())) && (founds || later == LaterLogs.NONE)) {
+            // Nobody else can lead: it need not wait for silence.
+            own.group().takeOver();
+        } else if (later == LaterLogs.CERTAIN || later == LaterLogs.LIKELY && clock.getAsLong() - led < START_MILLIS) {
+            own.group().extendRestartWait();
+        }
         long timeout =
                 Math.max(leaderTimeoutMillis, 3 * own.group().electionTimeout().toMillis());
         if (!own.group().isRemoved() && clock.getAsLong() - led < timeout) {
@@ -258,7 +272,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
             leave(own);
             succession.removed(own.journal());
         } else {
-            tell(LostMajority.told(configuration, network, reports));
+            tell(LostMajority.told(configuration, own.name(), network, reports));
         }
     }
 
@@ -268,7 +282,7 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         return own != null
                 && own.group().silence().compareTo(time) > 0
                 && Reports.of(network, own.journal().group())
-                        .haveAll(own.group().status().configuration(), own.name());
+                        .areHalf(own.group().status().configuration(), own.name());
     }
 
     /// What the network is told; empty while there is nothing to tell.

@@ -23,7 +23,7 @@ import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.StoreCodec;
 import network.mycelium.spores.provider.backup.Backup;
 import network.mycelium.spores.provider.backup.SavedKeys;
-import network.mycelium.spores.provider.raft.Group;
+import network.mycelium.spores.provider.raft.Journals;
 import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.raft.StateMachine;
 import network.mycelium.spores.provider.surroundings.ClusterView;
@@ -184,7 +184,7 @@ final class GroupLogs {
         }
     }
 
-    private static Position last(DurableState state) {
+    static Position last(DurableState state) {
         return state.entries().isEmpty()
                 ? new Position(state.snapshot().term(), state.snapshot().index())
                 : new Position(
@@ -197,7 +197,7 @@ final class GroupLogs {
         return store(state(open(journal)));
     }
 
-    private static Store store(DurableState state) {
+    static Store store(DurableState state) {
         var machine = new StateMachine(state.snapshot());
         state.entries().forEach(machine::apply);
         return machine.store();
@@ -220,12 +220,12 @@ final class GroupLogs {
 
     /// @throws network.mycelium.storage.StorageException if it is damaged
     DurableState state(Log log) {
-        return DurableState.replay(Snapshot.first(Configuration.NONE), Group.records(log));
+        return DurableState.replay(Snapshot.first(Configuration.NONE), Journals.records(log));
     }
 
     /// Whether a journal holds the beginning of a group. One that was being written when the node died does not.
     boolean hasBegun(Journal journal) {
-        for (JournalRecord record : Group.records(open(journal))) {
+        for (JournalRecord record : Journals.records(open(journal))) {
             if (record instanceof Snapshot || record instanceof Entry) {
                 return true;
             }

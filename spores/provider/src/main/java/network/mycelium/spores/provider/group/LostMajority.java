@@ -34,15 +34,19 @@ final class LostMajority {
                         .formatted(String.join(", ", names));
     }
 
-    static String told(Configuration group, ClusterView network, Reports reports) {
+    static String told(Configuration group, String own, ClusterView network, Reports reports) {
         if (reports.leader().isPresent()) {
             return ("%s reports that it is the leader, but this node receives nothing from it: this node is cut off,"
                             + " or a copy of it runs elsewhere")
                     .formatted(network.name(reports.leader().orElseThrow().peer()));
         }
         List<String> silent = silent(group, network);
-        String emptied = withoutJournal(group, network, reports);
         int voters = group.voters().size();
+        if (reports.areMajority(group, own) && (!silent.isEmpty() || voters == 1)) {
+            return "the Raft group has no leader yet: restarted voters wait for nodes that may have" + " later writes"
+                    + (silent.isEmpty() ? "" : ": " + String.join(", ", silent));
+        }
+        String emptied = withoutJournal(group, network, reports);
         String remedy = !silent.isEmpty()
                 ? "Restart or reconnect them, or run `spore force` on an operator's node"
                 : emptied.isEmpty()

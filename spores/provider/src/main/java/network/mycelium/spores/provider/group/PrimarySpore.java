@@ -54,6 +54,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     private final Host host;
     private final Statements statements;
     private final NetworkClusterView network;
+    private final SavedKeys saved;
     private final GroupKeeper keeper;
     private final Duration lost;
     private final RaftConfig raft;
@@ -86,14 +87,10 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
         this.raft = RaftConfig.DEFAULT.withTimes(
                 Duration.ofMillis(heartbeat),
                 Duration.ofMillis(Math.clamp(config.election_timeout_millis(), 2 * heartbeat, 60_000)));
+        this.saved = SavedKeys.of(context);
         this.keeper = new GroupKeeper(
                 network,
-                new GroupLogs(
-                        stores,
-                        admin,
-                        context.getBundle().getSymbolicName(),
-                        new SecureRandom(),
-                        SavedKeys.of(context)),
+                new GroupLogs(stores, admin, context.getBundle().getSymbolicName(), new SecureRandom(), saved),
                 this::member,
                 new Membership(TimeUnit.SECONDS.toMillis(grace)),
                 TIMEOUT,
@@ -101,7 +98,7 @@ public final class PrimarySpore implements PrimaryGroup, StatusLine {
     }
 
     private Group member(String group, String name, Log log) {
-        return Group.join(host, "primary-" + group, name, log, raft, peer -> network.belongs(peer.toString()));
+        return Group.join(host, "primary-" + group, name, log, raft, new NodeContext(network, saved, group, name));
     }
 
     @Activate

@@ -38,11 +38,17 @@ final class Compaction {
         }
         encoding = true;
         long index = machine.applied();
-        Store copy = machine.store().copy();
+        Store source = machine.store();
+        Store copy = source.copy();
         Thread.ofPlatform().name("snapshot of " + name).daemon().start(() -> {
             try {
                 byte[] data = StoreCodec.encode(copy);
-                events.accept(() -> raft.compact(index, data));
+                events.accept(() -> {
+                    // Otherwise the leader has replaced the store meanwhile, perhaps by one of another history.
+                    if (source.equals(machine.store())) {
+                        raft.compact(index, data);
+                    }
+                });
             } catch (RuntimeException | Error e) {
                 LOG.log(
                         Level.WARNING,

@@ -13,11 +13,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import network.mycelium.libp2p.Host;
-import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.raft.Answer;
 import network.mycelium.spores.core.raft.Answer.Accepted;
 import network.mycelium.spores.core.raft.Answer.Refused;
@@ -57,6 +55,7 @@ public final class Group implements Raft.Output, AutoCloseable {
 
     private final String group;
     private final String name;
+    private final MemberContext context;
     private final EventLoop loop;
     private final Requests requests = new Requests();
     private final JournalWriter<JournalRecord> journal;
@@ -82,7 +81,6 @@ public final class Group implements Raft.Output, AutoCloseable {
         this(host, group, name, founders, log, config, peer -> true, SNAPSHOT_BYTES);
     }
 
-    /// @param admitted who may take part at all
     /// @param snapshotBytes by how much the log may grow before a snapshot takes its place
     Group(
             Host host,
@@ -91,11 +89,12 @@ public final class Group implements Raft.Output, AutoCloseable {
             Configuration founders,
             Log log,
             RaftConfig config,
-            Predicate<PeerId> admitted,
+            MemberContext context,
             long snapshotBytes) {
         this.group = group;
         this.name = name;
-        DurableState state = DurableState.replay(Snapshot.first(founders), records(log));
+        this.context = context;
+        DurableState state = DurableState.replay(Snapshot.first(founders), Journals.records(log));
         this.loop = new EventLoop(
                 "raft " + group,
                 MAX_EVENTS,
@@ -111,28 +110,17 @@ public final class Group implements Raft.Output, AutoCloseable {
         this.machine = new StateMachine(state.snapshot());
         this.clock = new SessionClock(raft, machine, now());
         this.compaction = new Compaction(name, raft, machine, snapshotBytes, loop::put);
-        this.peers = new Peers(host, group, name, admitted, this::received, this::lost);
+        this.peers = new Peers(host, group, name, context, this::received, this::lost);
     }
 
     /// Starts a member from its log. The journal of a group begins with a snapshot of its first member.
     ///
-    /// @param admitted who may take part at all
     /// @throws network.mycelium.storage.StorageException if the log is damaged: this member can take no part
     /// any more
-    public static Group join(
-            Host host, String group, String name, Log log, RaftConfig config, Predicate<PeerId> admitted) {
-        return new Group(host, group, name, Configuration.NONE, log, config, admitted, SNAPSHOT_BYTES).start();
-    }
-
-    /// Reads a whole journal.
-    ///
-    /// @throws network.mycelium.storage.StorageException if it is damaged; this node must not participate then
-    public static List<JournalRecord> records(Log log) {
-        List<byte[]> records = new ArrayList<>();
-        for (long at = log.first(); at < log.next(); at = log.first() + records.size()) {
-            records.addAll(log.read(at, Log.MAX_APPEND));
-        }
-        return JournalCodec.decode(records);
+    public static Group join(Host host, String group, String name, Log log, RaftConfig config, MemberContext context) {
+        var member = new Group(host, group, name, Configuration.NONE, log, config, context, SNAPSHOT_BYTES);
+        member.raft.restarted();
+        return member.start();
     }
 
     Group start() {
@@ -164,12 +152,13 @@ public final class Group implements Raft.Output, AutoCloseable {
     }
 
     /// Whether somebody else than a member of the group speaks while this member hears its leader. Where it hears
-    /// none, a stranger may be a newcomer of whom this node has not learned yet.
+    /// none, a stranger may be a newcomer of whom this node has not learned yet, as its leader may be.
     private boolean isStranger(String from) {
         SortedSet<String> members = status.configuration().members();
         return members.contains(name)
                 && !members.contains(from)
-                && !status.leader().isEmpty();
+                && !status.leader().isEmpty()
+                && !status.leader().equals(from);
     }
 
     private void lost(String member) {
@@ -294,6 +283,11 @@ public final class Group implements Raft.Output, AutoCloseable {
         loop.offer(() -> raft.takeOver(now()));
     }
 
+    /// See [Raft#extendRestartWait].
+    public void extendRestartWait() {
+        loop.offer(() -> raft.extendRestartWait(now()));
+    }
+
     private <T> CompletableFuture<T> ask(Supplier<Answer> operation, BiConsumer<CompletableFuture<T>, Accepted> then) {
         return loop.request(result -> {
             switch (operation.get()) {
@@ -387,6 +381,11 @@ public final class Group implements Raft.Output, AutoCloseable {
         String message =
                 "the disk of %s was rolled back from entry %d to %d; the leader replicates the log to it again";
         LOG.log(Level.WARNING, message.formatted(member, acknowledged, has));
+    }
+
+    @Override
+    public void dropping(DurableState state, boolean committed) {
+        context.retain(state, committed);
     }
 
     /// Leaves the group's log as it is; the member can start again.

@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
@@ -45,27 +44,26 @@ public final class Peers implements AutoCloseable {
     private final Host host;
     private final String self;
     private final String protocol;
-    private final Predicate<PeerId> admitted;
+    private final MemberContext context;
     private final BiConsumer<String, Message> received;
     private final Consumer<String> lost;
     private final Map<String, Outbox> outboxes = new ConcurrentHashMap<>();
     private final AutoCloseable offer;
     private volatile boolean closed;
 
-    /// @param admitted whose messages are read
     /// @param received told of each message with its sender's name, on a thread for each sender
     /// @param lost told of a member whose stream ended: its process may have, too
     Peers(
             Host host,
             String group,
             String self,
-            Predicate<PeerId> admitted,
+            MemberContext context,
             BiConsumer<String, Message> received,
             Consumer<String> lost) {
         this.host = host;
         this.self = self;
         this.protocol = "/mycelium/raft/" + group + "/1.0.0";
-        this.admitted = admitted;
+        this.context = context;
         this.received = received;
         this.lost = lost;
         this.offer = host.handle(protocol, this::read);
@@ -95,7 +93,7 @@ public final class Peers implements AutoCloseable {
     }
 
     private void read(Stream stream) throws IOException {
-        if (!admitted.test(stream.peer())) {
+        if (!context.admits(stream.peer())) {
             throw new IOException(stream.peer() + " is not allowed to join a Raft group");
         }
         InputStream in = stream.input();
@@ -107,7 +105,11 @@ public final class Peers implements AutoCloseable {
             for (byte[] message = Delimited.readOrEnd(in, MAX_MESSAGE);
                     message != null && !closed;
                     message = Delimited.readOrEnd(in, MAX_MESSAGE)) {
-                received.accept(from, MessageCodec.decode(message));
+                Message decoded = MessageCodec.decode(message);
+                boolean elects = decoded instanceof Message.VoteRequest || decoded instanceof Message.VoteResponse;
+                if (!elects || !context.isCloned(stream.peer())) {
+                    received.accept(from, decoded);
+                }
             }
         } catch (IllegalArgumentException e) {
             throw new IOException(from + " sent an invalid message: " + e.getMessage(), e);

@@ -40,6 +40,11 @@ public interface ClusterView {
     /// Whether a node belongs to the network and may take part.
     boolean belongs(String peer);
 
+    /// The peer ids of all nodes that may take part, reachable or not.
+    default List<String> eligible() {
+        return neighbours().stream().map(Neighbour::peer).toList();
+    }
+
     /// Whether a node has left the network. Its certificate is still valid.
     default boolean hasLeft(String peer) {
         return false;

@@ -32,6 +32,11 @@ public record Founding(long epoch, String member, Position last) {
         return epoch + "-" + Peers.mark(member);
     }
 
+    /// Whether a member with this last entry is the first one, and has never led the group.
+    public boolean begins(String name, Position reached) {
+        return member.equals(name) && reached.index() <= Math.max(1, last.index()) && reached.term() == last.term();
+    }
+
     public byte[] body() {
         return new ProtoWriter()
                 .varint(1, epoch)

@@ -137,6 +137,15 @@ public record NetworkClusterView(
     }
 
     @Override
+    public List<String> eligible() {
+        return identity.memberStatuses().stream()
+                .filter(one -> one.state() == MemberStatus.State.MEMBER)
+                .map(one -> one.member().peer().toString())
+                .filter(this::belongs)
+                .toList();
+    }
+
+    @Override
     public boolean hasLeft(String peer) {
         PeerId id = PeerId.parse(peer);
         return identity.memberStatuses().stream()

@@ -1,13 +1,16 @@
 package network.mycelium.spores.provider.surroundings;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.raft.membership.Configuration;
+import network.mycelium.spores.core.raft.membership.Quorum;
 import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.Position;
 import network.mycelium.spores.provider.surroundings.MemberReport.State;
@@ -82,12 +85,25 @@ public record Reports(List<Told> all) {
                 && isHalf(configuration.outgoing(), left);
     }
 
+    /// As [#haveAll], but they are too few to elect a leader.
+    public boolean areHalf(Configuration configuration, String own) {
+        return haveAll(configuration, own) && !areMajority(configuration, own);
+    }
+
+    /// Whether the voters that report are a majority, together with this node.
+    public boolean areMajority(Configuration configuration, String own) {
+        Map<String, Boolean> votes = new HashMap<>();
+        heard(own).forEach(member -> votes.put(member, true));
+        return configuration.vote(votes) == Quorum.Result.WON;
+    }
+
     private static boolean isHalf(Set<String> voters, Set<String> left) {
         return 2 * voters.stream().filter(left::contains).count() >= voters.size();
     }
 
     /// Whether the group has a leader and this node's member is not in it any more. It takes more than the word of one
-    /// that this node does not know: a voter of the group as it was must say that there is a leader.
+    /// that this node does not know: a voter of the group as it was must say that there is a leader. A sole voter
+    /// knows no other one.
     ///
     /// @param known the group as this node knows it
     public boolean goesOnWithout(String mark, Configuration known) {
@@ -97,7 +113,8 @@ public record Reports(List<Told> all) {
                 && all.stream()
                         .filter(one -> one.report().state() == State.LEADS
                                 || one.report().state() == State.FOLLOWS)
-                        .anyMatch(one -> voters.contains(one.peer()));
+                        .anyMatch(one -> voters.contains(one.peer())
+                                || known.voters().stream().map(Peers::mark).allMatch(mark::equals));
     }
 
     /// A member with its last entry.

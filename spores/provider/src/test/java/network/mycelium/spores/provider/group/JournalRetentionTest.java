@@ -134,6 +134,74 @@ class JournalRetentionTest {
         }
     }
 
+    private void copy(Path from, Path to) throws Exception {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+
+    private void rollBack(Node node) throws Exception {
+        Files.move(node.home(), directory.resolve("lost"));
+        Files.move(directory.resolve("snapshot"), node.home());
+    }
+
+    @Test
+    void a_voter_saves_committed_keys_that_the_others_lost_while_it_was_away() throws Exception {
+        third.kill();
+        follower.kill();
+        copy(follower.home(), directory.resolve("snapshot"));
+        follower.start();
+        nodes.put("b", "2");
+        follower.kill();
+        leader.kill();
+        rollBack(follower);
+
+        follower.start();
+        third.start();
+        nodes.put("c", "3");
+        leader.start();
+        await().atMost(SOON)
+                .ignoreExceptions()
+                .until(() -> leader.keeper
+                        .here()
+                        .orElseThrow()
+                        .readLocal(store -> store.get("c").isPresent())
+                        .get());
+        try (Stream<Path> files = Files.list(leader.saved().directory())) {
+            assertThat(Backup.read(files.findFirst().orElseThrow()).keys())
+                    .extracting(KeyValue::key)
+                    .contains("a", "b");
+        }
+    }
+
+    @Test
+    void a_node_that_goes_back_to_when_it_was_the_only_voter_does_not_lead_alone() throws Exception {
+        nodes.close();
+        nodes = new TestNodes(directory.resolve("young"));
+        Node founder = nodes.add();
+        nodes.put("a", "1");
+        founder.kill();
+        copy(founder.home(), directory.resolve("snapshot"));
+        founder.start();
+        nodes.add();
+        nodes.add();
+        nodes.awaitVoters(3);
+        nodes.put("b", "2");
+        founder.kill();
+        rollBack(founder);
+
+        founder.start();
+        nodes.awaitVoters(3);
+        await().atMost(SOON)
+                .until(() -> founder.configuration().orElseThrow().voters().size() == 3);
+        assertThat(nodes.get("b")).contains("2");
+        for (Node node : nodes.all) {
+            assertThat(node.saved().diverged()).isEmpty();
+        }
+    }
+
     /// A leader that removes itself knows that from its own log, and uses its journal further.
     private boolean transferFrom(Node node) {
         var _ = node.keeper.here().orElseThrow().transfer(third.id + "#" + mark(third));

@@ -93,7 +93,8 @@ final class TestNodes implements AutoCloseable {
             var kept = new GroupKeeper(
                     this,
                     new GroupLogs(limited(stores.stores()), stores.admin(), BUNDLE, SALTS, saved()),
-                    (group, name, log) -> Group.join(host, group, name, log, CONFIG, peer -> true),
+                    (group, name, log) ->
+                            Group.join(host, group, name, log, CONFIG, new NodeContext(this, saved(), group, name)),
                     new Membership(GRACE_MILLIS),
                     Duration.ofSeconds(2),
                     () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));

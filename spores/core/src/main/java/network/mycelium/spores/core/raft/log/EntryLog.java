@@ -26,6 +26,16 @@ public final class EntryLog {
         return term(last());
     }
 
+    /// Whether this log is more up to date than one that ends with that entry (thesis, section 3.6.1).
+    public boolean isAfter(long index, long term) {
+        return lastTerm() > term || lastTerm() == term && last() > index;
+    }
+
+    /// Whether it is less up to date.
+    public boolean isBefore(long index, long term) {
+        return lastTerm() < term || lastTerm() == term && last() < index;
+    }
+
     /// What the entries take in memory, about.
     public long bytes() {
         return bytes;
@@ -113,7 +123,7 @@ public final class EntryLog {
 
     /// Begins after a snapshot. What follows it stays if the entry of the snapshot is here.
     public void restore(Snapshot snapshot) {
-        if (term(snapshot.index()) == snapshot.term()) {
+        if (snapshot.index() > 0 && term(snapshot.index()) == snapshot.term()) {
             dropUpTo(snapshot.index());
             return;
         }

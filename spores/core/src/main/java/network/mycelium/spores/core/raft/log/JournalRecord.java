@@ -5,5 +5,10 @@ public sealed interface JournalRecord permits Entry, Snapshot, JournalRecord.Bal
     /// The node's term, and whom it voted for in it.
     ///
     /// @param vote empty if for nobody
-    record Ballot(long term, String vote) implements JournalRecord {}
+    /// @param commit an entry that was committed when this was written; 0 from a version that does not record it
+    record Ballot(long term, String vote, long commit) implements JournalRecord {
+        public Ballot(long term, String vote) {
+            this(term, vote, 0);
+        }
+    }
 }

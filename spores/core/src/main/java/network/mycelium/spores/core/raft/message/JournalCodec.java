@@ -25,7 +25,11 @@ public final class JournalCodec {
                 List.of(new ProtoWriter().message(1, MessageCodec.entry(entry)).toBytes());
             case Ballot ballot ->
                 List.of(new ProtoWriter()
-                        .message(2, MessageCodec.numbers(ballot.term()).text(2, ballot.vote()))
+                        .message(
+                                2,
+                                MessageCodec.numbers(ballot.term())
+                                        .text(2, ballot.vote())
+                                        .varint(3, ballot.commit()))
                         .toBytes());
             case Snapshot snapshot -> {
                 List<byte[]> records = new ArrayList<>();
@@ -63,7 +67,7 @@ public final class JournalCodec {
                     journal.add(MessageCodec.entry(record.bytes(1)));
                 } else if (record.has(2)) {
                     var ballot = new Fields(record.bytes(2));
-                    journal.add(new Ballot(ballot.number(1), ballot.text(2)));
+                    journal.add(new Ballot(ballot.number(1), ballot.text(2), ballot.number(3)));
                 } else if (record.has(3)) {
                     head = new Fields(record.bytes(3));
                 } else {

@@ -24,7 +24,16 @@ public sealed interface Message {
     /// @param transfer whether the leader asked for this election, so that nobody protects it
     record VoteRequest(long term, long lastIndex, long lastTerm, boolean pre, boolean transfer) implements Message {}
 
-    record VoteResponse(long term, boolean pre, boolean granted) implements Message {}
+    /// @param restarted whether the voter has not caught up with a leader since its start
+    /// @param lastIndex where the vote is granted: of the voter's last entry; 0 from a version that
+    /// does not send it
+    /// @param lastTerm of that entry
+    record VoteResponse(long term, boolean pre, boolean granted, boolean restarted, long lastIndex, long lastTerm)
+            implements Message {
+        public VoteResponse(long term, boolean pre, boolean granted) {
+            this(term, pre, granted, false, 0, 0);
+        }
+    }
 
     /// @param commit what the follower is known to have and is committed
     /// @param round grows with each heartbeat to all; 0 for one that wants no answer

@@ -25,7 +25,16 @@ public final class MessageCodec {
         ProtoWriter body = switch (message) {
             case VoteRequest m ->
                 out.message(1, numbers(m.term(), m.lastIndex(), m.lastTerm(), bit(m.pre()), bit(m.transfer())));
-            case VoteResponse m -> out.message(2, numbers(m.term(), bit(m.pre()), bit(m.granted())));
+            case VoteResponse m ->
+                out.message(
+                        2,
+                        numbers(
+                                m.term(),
+                                bit(m.pre()),
+                                bit(m.granted()),
+                                bit(m.restarted()),
+                                m.lastIndex(),
+                                m.lastTerm()));
             case Heartbeat m -> out.message(3, numbers(m.term(), m.commit(), m.round(), m.leaderCommit(), m.timeout()));
             case HeartbeatResponse m -> out.message(4, numbers(m.term(), m.round(), m.next(), m.lastTerm()));
             case Append m -> {
@@ -85,7 +94,7 @@ public final class MessageCodec {
         long term = in.positive(1);
         return switch (kind) {
             case 1 -> new VoteRequest(term, in.positive(2), in.positive(3), in.flag(4), in.flag(5));
-            case 2 -> new VoteResponse(term, in.flag(2), in.flag(3));
+            case 2 -> new VoteResponse(term, in.flag(2), in.flag(3), in.flag(4), in.positive(5), in.positive(6));
             case 3 -> new Heartbeat(term, in.positive(2), in.positive(3), in.positive(4), in.positive(5));
             case 4 -> new HeartbeatResponse(term, in.positive(2), in.positive(3), in.positive(4));
             case 5 -> new Append(term, in.positive(2), in.positive(3), in.all(5, MessageCodec::entry), in.positive(4));

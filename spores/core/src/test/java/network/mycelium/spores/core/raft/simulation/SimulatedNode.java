@@ -80,7 +80,7 @@ final class SimulatedNode implements Raft.Output {
                 new Random(group.simulation.random().nextLong()),
                 now(),
                 this);
-        turn(() -> {});
+        turn(raft::restarted);
     }
 
     List<JournalRecord> copyDisk() {
@@ -97,6 +97,13 @@ final class SimulatedNode implements Raft.Output {
     @Override
     public void rolledBack(String member, long acknowledged, long last) {
         rollbacksSeen++;
+    }
+
+    @Override
+    public void dropping(DurableState dropped, boolean committed) {
+        if (committed) {
+            throw new AssertionError(name + " drops committed entries");
+        }
     }
 
     /// Gives the core one event, and what comes of it its way.
