@@ -90,8 +90,7 @@ final class Announcer {
         try {
             int servers = switch (what) {
                 case Publication.Root(Cid root) -> announceRoot(root);
-                case Publication.Name(PeerId name) ->
-                    host.dht().putName(name, validRecord(sharing, name).bytes());
+                case Publication.Name(PeerId name) -> announceName(name);
             };
             Duration interval = what instanceof Publication.Root ? ROOT_INTERVAL : NAME_INTERVAL;
             states.announced(what, servers, servers < Dht.K / 2 ? SHORT_INTERVAL : interval);
@@ -106,6 +105,27 @@ final class Announcer {
                     + " router, or set bootstrap on a reachable member.");
         }
         return host.dht().announce(root);
+    }
+
+    /// The DHT can have a later record: the key was used elsewhere, or this node's disk went back in time. Only the
+    /// user knows which value is meant, so that record stays.
+    private int announceName(PeerId name) throws IOException {
+        NameRecord own = validRecord(sharing, name);
+        NameRecord newest = host.dht()
+                .getName(name, DhtClient.TIMEOUT)
+                .map(found -> sharing.verify(name, found))
+                .filter(found -> found.compareTo(own) > 0)
+                .orElse(own);
+        if (!newest.value().equals(own.value())) {
+            throw new IOException(("The DHT has a later record, with sequence %s and the value %s; this node's has"
+                            + " sequence %s. To replace it, run `ipfs name publish PATH --key KEY --sequence %s`.")
+                    .formatted(
+                            Long.toUnsignedString(newest.sequence()),
+                            newest.value(),
+                            Long.toUnsignedString(own.sequence()),
+                            Long.toUnsignedString(newest.sequence() + 1)));
+        }
+        return host.dht().putName(name, newest.bytes());
     }
 
     /// @throws IOException if the network has no valid record of the name

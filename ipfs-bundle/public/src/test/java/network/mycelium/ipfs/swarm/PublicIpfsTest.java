@@ -191,6 +191,29 @@ class PublicIpfsTest {
         assertThat(reader.names.count()).isZero();
     }
 
+    @Test
+    void a_later_record_in_the_dht_stays_and_is_named_with_the_sequence_that_replaces_it() throws Exception {
+        PublicNode server = server();
+        PublicNode before = client(server);
+        PublicNode restored = client(server);
+        IpnsKey key = key();
+        String name = key.name().toString();
+        String value = "/ipfs/" + restored.add(random(30));
+        for (int i = 0; i < 3; i++) {
+            before.names.publish(key, terms("/ipfs/bafkqaaa"));
+        }
+        assertThat(before.run("publish", "/ipns/" + name)).startsWith("Published");
+
+        restored.names.publish(key, terms(value));
+        assertThat(restored.run("publish", "/ipns/" + name))
+                .contains("not announced", "sequence 2 and the value /ipfs/bafkqaaa", "--sequence 3");
+        assertThat(restored.problems()).anyMatch(problem -> problem.contains("--sequence 3"));
+
+        restored.names.publish(key, new Terms(value, 3, Duration.ofDays(1), Duration.ofMinutes(5), true));
+        assertThat(restored.run("publish", "/ipns/" + name)).startsWith("Published");
+        assertThat(before.run("routing", "resolve", name)).isEqualTo(value);
+    }
+
     private static Terms terms(String value) {
         return new Terms(value, 0, Duration.ofDays(1), Duration.ofMinutes(5), true);
     }

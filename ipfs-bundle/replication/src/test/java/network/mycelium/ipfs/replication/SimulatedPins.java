@@ -78,6 +78,11 @@ final class SimulatedPins implements Roster {
         Pages pages;
         OwnPages own;
         PinLedger ledger;
+
+        /// How much its content is read, which its pages tell.
+        int demand;
+
+        private boolean synced;
         private ReplicationController controller;
         private final Map<Cid, Integer> unpinnedTicks = new HashMap<>();
 
@@ -92,8 +97,20 @@ final class SimulatedPins implements Roster {
             ledger = new PinLedger(id, pages, own, SimulatedPins.this);
             controller = new ReplicationController(id, Strategy.PERIODIC, Layout.EVEN, root -> PlacementRule.NONE);
             unpinnedTicks.clear();
+            synced = false;
             log.forEach((owner, all) -> List.copyOf(all.values()).forEach(page -> take(owner, page)));
             ledger.refresh();
+        }
+
+        /// A node with this key and a copy of this disk. It is not in [#nodes] yet.
+        Node copy() {
+            var copy = new Node();
+            copy.id = id;
+            copy.pinned.addAll(pinned);
+            copy.replicas.putAll(replicas);
+            log.forEach((owner, all) -> copy.log.put(owner, new HashMap<>(all)));
+            copy.restart();
+            return copy;
         }
 
         void wipe() {
@@ -129,6 +146,7 @@ final class SimulatedPins implements Roster {
         List<Node> reachable() {
             return nodes.stream()
                     .filter(other -> other.up && other.side == side && !hasDeparted(other.id))
+                    .filter(other -> other.equals(this) || !other.id.equals(id))
                     .toList();
         }
 
@@ -140,7 +158,9 @@ final class SimulatedPins implements Roster {
 
         private List<Candidate> candidates() {
             return reachable().stream()
-                    .map(node -> new Candidate(node.id, 1, 1 << 20, 0, 0, "", id, 0))
+                    .map(node -> node.id)
+                    .distinct()
+                    .map(peer -> new Candidate(peer, 1, 1 << 20, 0, 0, "", id, 0))
                     .toList();
         }
 
@@ -156,10 +176,10 @@ final class SimulatedPins implements Roster {
 
         void publish() {
             own.space(Space.of(1 << 20, 0, 0));
-            pinned.forEach(root -> own.hold(root, new Held(0, true)));
+            pinned.forEach(root -> own.hold(root, new Held(demand, true)));
             replicas.keySet().forEach(root -> own.hold(root, new Held(0, false)));
             pages.roots().stream().map(Root::cid).filter(root -> !stores(root)).forEach(own::drop);
-            own.changed().forEach(page -> take(id, PageCodec.encode(page)));
+            own.changed(synced || !ledger.hasOthers()).forEach(page -> take(id, PageCodec.encode(page)));
             ledger.refresh();
         }
 
@@ -173,6 +193,7 @@ final class SimulatedPins implements Roster {
                             .forEach(page -> take(owner, page));
                 }
             }
+            synced |= !peer.equals(this);
             ledger.refresh();
             for (Cid root : List.copyOf(replicas.keySet())) {
                 if (!ledger.isUnpinned(root, replicas.get(root))) {

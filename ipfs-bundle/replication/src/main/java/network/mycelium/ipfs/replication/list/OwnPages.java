@@ -190,6 +190,12 @@ public final class OwnPages {
 
     /// The pages that say something else than those before, each with the next sequence. They count as told.
     public List<Page> changed() {
+        return changed(true);
+    }
+
+    /// @param synced false while another member may have later pages of this node. A page with a higher sequence would
+    ///     replace those and end their pins, so a change of the replicas alone waits
+    public List<Page> changed(boolean synced) {
         List<Page> changed = new ArrayList<>();
         parts.forEach((number, part) -> {
             if (number == Page.SPACE && space.isEmpty()) {
@@ -200,7 +206,10 @@ public final class OwnPages {
                     && part.wanted.isEmpty()
                     && part.held.isEmpty()
                     && next.space().isEmpty();
-            if (!nothing && (part.told == null || !next.saysAs(part.told))) {
+            boolean waits = !synced
+                    && number != Page.SPACE
+                    && next.wanted().equals(part.told == null ? Map.of() : part.told.wanted());
+            if (!nothing && !waits && (part.told == null || !next.saysAs(part.told))) {
                 part.told = next;
                 part.sequence++;
                 changed.add(next);

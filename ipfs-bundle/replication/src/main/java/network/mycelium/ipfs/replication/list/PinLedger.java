@@ -51,6 +51,11 @@ public final class PinLedger {
                 .collect(Collectors.toSet());
     }
 
+    /// Whether the pages of another present member are here.
+    public boolean hasOthers() {
+        return pages.owners().stream().anyMatch(owner -> !owner.equals(self) && !roster.hasDeparted(owner));
+    }
+
     /// Inherits the pins of departed members, and removes the entries and tombstones that are obsolete.
     ///
     /// @param stored whether this node has a root, or is fetching it

@@ -96,7 +96,9 @@ public final class Gossip {
     public boolean compare(PeerId with) throws IOException {
         Map<PeerId, Long> theirs =
                 ask(with, new Request.Sum(total(list.ask(Pages::sums)))).sums();
-        return spread.sync(with, () -> pull(with, theirs)) == Result.UPDATED;
+        Result result = spread.sync(with, () -> pull(with, theirs));
+        list.synced();
+        return result == Result.UPDATED;
     }
 
     private Result pull(PeerId with, Map<PeerId, Long> theirs) throws IOException {

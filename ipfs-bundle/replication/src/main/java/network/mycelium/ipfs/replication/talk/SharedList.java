@@ -46,6 +46,7 @@ public final class SharedList {
     private final OwnPages own = new OwnPages();
     private final List<byte[]> unwritten = new ArrayList<>();
     private final PinLedger ledger;
+    private boolean synced;
 
     /// @param log of this list alone
     /// @param budget how many bytes the pages of a member may have together
@@ -109,7 +110,7 @@ public final class SharedList {
         List<byte[]> news = new ArrayList<>();
         List<byte[]> records = new ArrayList<>();
         synchronized (this) {
-            for (Page page : own.changed()) {
+            for (Page page : own.changed(synced || !ledger.hasOthers())) {
                 byte[] bytes = PageCodec.encode(page);
                 byte[] envelope = envelopes.seal(PageCodec.DOMAIN, NO_TYPE, bytes);
                 pages.take(envelopes.self(), page, bytes, envelope, Long.MAX_VALUE);
@@ -124,6 +125,11 @@ public final class SharedList {
         }
         write(records);
         return news;
+    }
+
+    /// This node has fetched what another member has, so it knows its own latest pages.
+    synchronized void synced() {
+        synced = true;
     }
 
     /// Whether pages of somebody are taken at all.

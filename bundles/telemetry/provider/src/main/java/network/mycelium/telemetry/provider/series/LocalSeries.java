@@ -132,16 +132,18 @@ final class LocalSeries {
         own.select(matchers, selection.from(), selection.to(), selection::add, warnings);
     }
 
-    /// Selects from the replicas of some members.
+    /// Selects from the replicas of some members, and from those with samples that their members have lost.
     ///
     /// @return those of the members that this node has a replica of
     Set<String> selectReplicas(
             List<LabelMatcher> matchers, Selection selection, Set<String> members, Consumer<String> warnings) {
         Set<String> held = new TreeSet<>(members);
         held.removeIf(member -> member.isEmpty() || replicas.position(member).isEmpty());
-        if (!held.isEmpty()) {
+        Set<String> selected = new TreeSet<>(held);
+        selected.addAll(replicas.lostSince(selection.from()));
+        if (!selected.isEmpty()) {
             Consumer<Chunk> found = chunk -> {
-                if (held.contains(chunk.labels().get(SampleCheck.ORIGIN))) {
+                if (selected.contains(chunk.labels().get(SampleCheck.ORIGIN))) {
                     selection.add(chunk.withLabels(chunk.labels().without(SampleCheck.ORIGIN)));
                 }
             };

@@ -74,7 +74,10 @@ final class NetworkSource implements SeriesSource {
             Consumer<String> warn = warning -> warn(self, warning);
             local.select(matchers, selection, warn);
             Set<String> absent = Set.copyOf(down.keySet());
-            Set<String> replicated = new HashSet<>(local.selectReplicas(matchers, selection, absent, warn));
+            Set<String> replicated = new HashSet<>();
+            if (!living.isEmpty() || !down.isEmpty()) {
+                replicated.addAll(local.selectReplicas(matchers, selection, absent, warn));
+            }
             askAll(matchers, selection, absent, replicated);
             if (down.size() == absent.size()) {
                 down.forEach((id, name) -> {

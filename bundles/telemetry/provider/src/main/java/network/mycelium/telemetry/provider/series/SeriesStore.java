@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
@@ -55,6 +56,9 @@ final class SeriesStore {
     private final Set<String> damage = ConcurrentHashMap.newKeySet();
     private final long id;
 
+    /// The ends of both logs when they were opened, with the ID of this run.
+    private final ReplicaPosition opened;
+
     /// Guards all writes to the logs, and is taken before `head`.
     private final Object disk = new Object();
 
@@ -68,7 +72,7 @@ final class SeriesStore {
 
     private final Map<String, ReplicaPosition> positions = new HashMap<>();
 
-    /// @param newId identifies the store if it is new
+    /// @param newId random; identifies this run, and the store if it is new
     SeriesStore(Stores stores, String name, boolean inBackups, Limits limits, InstantSource clock, long newId) {
         this.name = name;
         this.limits = limits;
@@ -93,6 +97,11 @@ final class SeriesStore {
                 .computeIfAbsent(
                         SELF, _ -> ReplicaPosition.newBuilder().setStore(newId).build())
                 .getStore();
+        opened = ReplicaPosition.newBuilder()
+                .setRun(newId)
+                .setBlocks(blocks.end())
+                .setJournal(journal.next())
+                .build();
     }
 
     private void damaged(String what) {
@@ -231,11 +240,12 @@ final class SeriesStore {
     /// The samples after a position, each series in the order of arrival. A batch can repeat earlier samples.
     Batch after(ReplicaPosition given) {
         synchronized (disk) {
-            boolean known =
-                    given.getStore() == id && given.getBlocks() <= blocks.end() && given.getJournal() <= journal.next();
+            boolean lost = given.getStore() == id && isLost(given);
+            boolean known = given.getStore() == id && !lost;
             long since = known ? Long.MIN_VALUE : clock.millis() - NEW_REPLICA_MILLIS;
             ReplicaPosition.Builder next =
                     known ? given.toBuilder() : ReplicaPosition.newBuilder().setStore(id);
+            next.setRun(opened.getRun()).setLostUntil(lost ? clock.millis() : given.getLostUntil());
             List<byte[]> segments = new ArrayList<>();
             int bytes = 0;
             for (BlockLog.Entry entry : blocks.entries()) {
@@ -260,6 +270,24 @@ final class SeriesStore {
             }
             segments.addAll(Segments.encodeAll(recent, Map.of()));
             return new Batch(segments, next.build(), false);
+        }
+    }
+
+    /// Whether a replica has read records that this disk no longer has. Earlier versions send no run.
+    private boolean isLost(ReplicaPosition given) {
+        boolean earlier = given.getRun() != 0 && given.getRun() != opened.getRun();
+        return given.getBlocks() > (earlier ? opened.getBlocks() : blocks.end())
+                || given.getJournal() > (earlier ? opened.getJournal() : journal.next());
+    }
+
+    /// The members that have lost samples from this time on, which their replicas here still have.
+    Set<String> lostSince(long time) {
+        synchronized (head) {
+            return positions.entrySet().stream()
+                    .filter(one ->
+                            one.getValue().getLostUntil() != 0 && one.getValue().getLostUntil() >= time)
+                    .map(Map.Entry::getKey)
+                    .collect(Collectors.toSet());
         }
     }
 
