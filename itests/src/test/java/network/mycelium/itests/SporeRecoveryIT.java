@@ -7,6 +7,7 @@ import static network.mycelium.testkit.TestNetwork.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,6 +91,63 @@ class SporeRecoveryIT {
             all.get(1).kill();
             put(founder, "with two of three");
             awaitOwnCopy(victim, "with two of three");
+        }
+    }
+
+    /// Waits until the members have this run's generation, which travels with the head of the audit log.
+    private static void awaitWitnessed(NodeProcess node, String before) throws Exception {
+        await().atMost(SOON)
+                .ignoreExceptions()
+                .until(() -> !generation(node.home).equals(before));
+        put(node, "witnessed");
+        long entries =
+                Files.readAllLines(node.home.resolve("state/network/audit.log")).size();
+        await().atMost(SOON)
+                .until(() -> rows(node, "network", "audit", "--check").stream()
+                        .anyMatch(row -> row.getLong("entries") >= entries));
+    }
+
+    private static String generation(Path home) throws IOException {
+        return Files.readString(home.resolve("state/network/generation"));
+    }
+
+    @Test
+    void no_write_is_lost_if_a_disk_goes_back_while_all_nodes_are_off_or_its_copy_boots() throws Exception {
+        try (var network = new TestNetwork(temp)) {
+            List<NodeProcess> all = network.network(3);
+            NodeProcess founder = all.getFirst();
+            direct(founder, "spores");
+            awaitVoters(founder, 3);
+            awaitWitnessed(all.get(1), "");
+            Path snapshot = temp.resolve("snapshot");
+            all.get(2).kill();
+            all.get(1).terminate();
+            shell("cp -a $1 $2; rm -rf $2/run", all.get(1).home, snapshot);
+            NodeProcess victim = network.node("node1");
+            awaitOwnCopy(victim, "witnessed");
+            victim.patiently("spore", "put", "app/key", "restarted");
+            awaitWitnessed(victim, generation(snapshot));
+            put(founder, "on two nodes");
+            victim.kill();
+            founder.terminate();
+            shell("rm -r $1; cp -a $2 $1", victim.home, snapshot);
+
+            List<NodeProcess> again = network.nodes("node1", "node2", name(founder));
+            again.forEach(node -> awaitOwnCopy(node, "on two nodes"));
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(health(again.getFirst())).contains("disk went back in time"));
+            assertThat(victim.home.resolve("state/restored")).content().startsWith("rollback ");
+
+            NodeProcess copy = network.node("snapshot");
+            await().atMost(SOON)
+                    .untilAsserted(() -> assertThat(health(again.getLast())).contains("node1 is cloned"));
+            again.getLast().patiently("spore", "put", "app/key", "beside a clone");
+            copy.terminate();
+            for (NodeProcess node : again) {
+                awaitOwnCopy(node, "beside a clone");
+                await().atMost(SOON)
+                        .untilAsserted(() -> node.send("node", "health").ok());
+            }
         }
     }
 

@@ -1,7 +1,6 @@
 package network.mycelium.bft.provider;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -114,7 +113,7 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
                         admin,
                         context.getBundle().getSymbolicName(),
                         state(context).resolve("bft-votes"),
-                        restored(context)),
+                        RestoreMark.read(state(context).resolve("restored"), host.id())),
                 judge,
                 lies,
                 refusals,
@@ -125,12 +124,6 @@ public final class Consensus implements QuorumEngine, StatusLine, ReplicatedLedg
 
     private static Path state(BundleContext context) {
         return Path.of(context.getProperty("mycelium.home"), "state");
-    }
-
-    /// What a restore has left: another text for each.
-    private static Optional<Hash> restored(BundleContext context) throws IOException {
-        Path file = state(context).resolve("restored");
-        return Files.exists(file) ? Optional.of(Hash.sha256(Files.readAllBytes(file))) : Optional.empty();
     }
 
     @Activate

@@ -26,7 +26,11 @@ final class BftSimulation {
     final SimplexConfig config;
     final Faults faults;
     final Block first;
-    private final Links links;
+    final Links links;
+
+    /// A second copy of a validator, which gets half of its messages; null if there is none.
+    SimulatedValidator clone;
+
     private final List<SimulatedValidator> nodes;
     private long asked;
     private boolean asks = true;
@@ -68,7 +72,8 @@ final class BftSimulation {
     }
 
     void send(SimulatedValidator from, int to, Message message) {
-        SimulatedValidator target = nodes.get(to);
+        SimulatedValidator target =
+                clone != null && clone.number == to && simulation.random().nextBoolean() ? clone : nodes.get(to);
         messages++;
         int bytes = 200
                 + switch (message) {
@@ -76,7 +81,7 @@ final class BftSimulation {
                     case Decided m -> m.blocks().stream().mapToInt(Block::bytes).sum();
                     default -> 0;
                 };
-        links.send(from.machine.number(), to + 1, bytes, () -> target.receive(from.number, message));
+        links.send(from.machine.number(), target.machine.number(), bytes, () -> target.receive(from.number, message));
     }
 
     /// Lets the client ask for the next number again and again, of all validators.

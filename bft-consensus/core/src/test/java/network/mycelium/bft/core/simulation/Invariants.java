@@ -33,6 +33,9 @@ public final class Invariants {
     private final Map<Long, Certificate> notarised = new HashMap<>();
     private final Map<Long, Certificate> finalised = new HashMap<>();
 
+    /// A validator whose disk went back in time. It can contradict a vote before it is reminded of it.
+    int forgetful = -1;
+
     public Invariants(Validators validators) {
         this.validators = validators;
     }
@@ -63,7 +66,7 @@ public final class Invariants {
         for (int kind = 0; kind < KINDS; kind++) {
             Subject other = inView[KINDS * validator + kind];
             check(
-                    other == null || !Evidence.contradict(other, subject),
+                    other == null || validator == forgetful || !Evidence.contradict(other, subject),
                     "a validator contradicts itself",
                     validator,
                     other,

@@ -33,6 +33,7 @@ final class SimulatedValidator implements Simplex.Output {
     /// What it says in place of the truth, or null.
     Lie lie;
 
+    private List<JournalRecord> restored = List.of();
     private Simplex simplex;
     private Ordered state = Ordered.NOTHING;
     private long height;
@@ -43,9 +44,13 @@ final class SimulatedValidator implements Simplex.Output {
 
     /// @param number its place among the validators; the machine's is one more
     SimulatedValidator(BftSimulation group, int number) {
+        this(group, number, number + 1);
+    }
+
+    SimulatedValidator(BftSimulation group, int number, int host) {
         this.group = group;
         this.number = number;
-        this.machine = new Machine(group.simulation, number + 1, this::boot);
+        this.machine = new Machine(group.simulation, host, this::boot);
         this.disk = new Disk<>(group.simulation, machine);
         this.liar = new Lie.Liar(
                 number, new FakeSignatures(FakeSignatures.key(number)), group.validators, new ArrayDeque<>());
@@ -55,7 +60,19 @@ final class SimulatedValidator implements Simplex.Output {
         return machine.nowMicros() / 1000;
     }
 
+    /// Starts from an earlier copy of its disk.
+    void startFrom(List<JournalRecord> snapshot) {
+        machine.crash();
+        restored = snapshot;
+        machine.start();
+    }
+
     private void boot() {
+        if (!restored.isEmpty()) {
+            disk.wipe();
+            disk.append(restored, () -> {}, _ -> machine.crash());
+            restored = List.of();
+        }
         armed = Long.MAX_VALUE;
         List<JournalRecord> journal;
         try {

@@ -24,6 +24,7 @@ import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.provider.audit.AuditCheck;
 import network.mycelium.identity.provider.audit.AuditHeads;
 import network.mycelium.identity.provider.audit.AuditLog;
+import network.mycelium.identity.provider.audit.RollbackWatch;
 import network.mycelium.identity.provider.charters.CharterSigning;
 import network.mycelium.identity.provider.charters.NetworkCharters;
 import network.mycelium.identity.provider.documents.DocumentGossip;
@@ -82,6 +83,7 @@ final class Membership implements AutoCloseable {
     private final Invitations invitations;
     private final AuditLog audit;
     private final AuditCheck check;
+    private final RollbackWatch rollbacks;
     private final MemberAdministration administration;
     private final CertificateRenewal renewal;
     private final DecidedMembers decisions;
@@ -137,8 +139,9 @@ final class Membership implements AutoCloseable {
                 new Invitations(documents, tickets, certificates, sync, presence, audit, host, envelopes, clock);
         this.proof = new MembershipProof(envelopes, documents);
         BooleanSupplier eco = () -> node.settings().get().eco();
-        this.exchange = new StatementExchange(host, documents, sync::complete, eco);
+        this.exchange = new StatementExchange(host, documents, this::synced, eco);
         this.check = new AuditCheck(host, audit, heads, this::member);
+        this.rollbacks = new RollbackWatch(directory, self, audit, heads, check, clock);
         this.decisions = new DecidedMembers(documents, signer, certificates);
         this.quorum = new QuorumDocuments(documents, signer, policy);
         this.renewal = new CertificateRenewal(documents, certificates, presence, audit, self, clock);
@@ -155,8 +158,14 @@ final class Membership implements AutoCloseable {
         this.administration =
                 new MemberAdministration(documents, certificates, rotation, signing, contentKeys, audit, self, clock);
         this.clones = new CloneDetector(host, envelopes);
-        this.status = new MembershipStatus(roster, signer, sync, proof, exchange, clones, presence, System.nanoTime());
+        this.status = new MembershipStatus(
+                roster, signer, sync, proof, exchange, clones, rollbacks, presence, System.nanoTime());
         this.topic = node.pubSub().join("/mycelium/%s/statements".formatted(network.id()));
+    }
+
+    private void synced() {
+        sync.complete();
+        rollbacks.synced();
     }
 
     /// Of the members that are connected; none before this node hears anybody.
@@ -184,6 +193,7 @@ final class Membership implements AutoCloseable {
         offers.add(host.handle(CloneDetector.PROTOCOL, clones));
         offers.add(host.listen(clones));
         offers.add(clones);
+        offers.add(rollbacks);
         offers.add(sealed);
         offers.add(host.handle(SwimStreams.PROTOCOL, presence.streams()));
         offers.add(host.listen(exchange));
@@ -202,6 +212,7 @@ final class Membership implements AutoCloseable {
         connections.start();
         renewal.start();
         clones.start();
+        rollbacks.start();
         sealed.start();
         loop.start();
     }

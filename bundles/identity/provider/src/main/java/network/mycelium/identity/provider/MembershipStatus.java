@@ -1,7 +1,9 @@
 package network.mycelium.identity.provider;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.identity.IdentityException;
@@ -10,6 +12,7 @@ import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.wire.Key;
+import network.mycelium.identity.provider.audit.RollbackWatch;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.exchange.StatementExchange;
 import network.mycelium.identity.provider.health.MembershipMonitor;
@@ -32,6 +35,7 @@ record MembershipStatus(
         MembershipProof proof,
         StatementExchange exchange,
         CloneDetector clones,
+        RollbackWatch rollbacks,
         SwimPresence presence,
         long started)
         implements MembershipMonitor {
@@ -54,6 +58,11 @@ record MembershipStatus(
                 !sync.isDone()
                         && System.nanoTime() - started > FIRST_SYNC.toNanos()
                         && documents.read(holding -> holding.isOperator(self)));
+    }
+
+    @Override
+    public Optional<Instant> rolledBack() {
+        return rollbacks.noticed();
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
@@ -107,6 +108,15 @@ public final class AuditCheck implements ProtocolHandler, MetricSource {
             }
         }
         return all;
+    }
+
+    /// The latest generation of this node that a connected member has heard; empty if none has a head of it.
+    OptionalLong generation() {
+        return host.connections().stream()
+                .filter(connection -> members.apply(connection.peer()).isPresent())
+                .flatMap(connection -> ask(connection).stream())
+                .mapToLong(AuditHeads.Head::generation)
+                .max();
     }
 
     private List<AuditHeads.Head> ask(Connection connection) {

@@ -30,7 +30,8 @@ public final class AuditHeads {
     static final int MAX_MEMBERS = 5_000;
 
     /// @param envelope as it was signed
-    record Head(long number, String hash, byte[] envelope) {}
+    /// @param generation see [RollbackWatch]
+    record Head(long number, String hash, long generation, byte[] envelope) {}
 
     private final AuditLog log;
     private final Envelopes envelopes;
@@ -38,7 +39,9 @@ public final class AuditHeads {
     /// Guarded by this.
     private final Map<PeerId, List<Head>> heard = new LinkedHashMap<>();
 
-    private Head own = new Head(0, "", new byte[0]);
+    private Head own = new Head(0, "", 0, new byte[0]);
+
+    private long generation;
     private boolean changed;
 
     public AuditHeads(AuditLog log, Envelopes envelopes, Path file) {
@@ -65,28 +68,29 @@ public final class AuditHeads {
     }
 
     /// `AuditHead` of `audit.proto`.
-    static byte[] payload(long number, String hash) {
-        return new ProtoWriter()
-                .varint(1, number)
-                .bytes(2, HexFormat.of().parseHex(hash))
-                .toBytes();
+    static byte[] payload(long number, String hash, long generation) {
+        ProtoWriter out =
+                new ProtoWriter().varint(1, number).bytes(2, HexFormat.of().parseHex(hash));
+        return (generation == 0 ? out : out.varint(3, generation)).toBytes();
     }
 
     static Head head(byte[] payload, byte[] envelope) {
         var in = new ProtoReader(payload);
         long number = 0;
+        long generation = 0;
         byte[] hash = new byte[0];
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> number = in.varint();
                 case 2 -> hash = in.bytes();
+                case 3 -> generation = in.varint();
                 default -> {}
             }
         }
         if (number < 1 || hash.length != 32) {
             throw new IllegalArgumentException("The head of an audit log has a number and a hash");
         }
-        return new Head(number, HexFormat.of().formatHex(hash), envelope);
+        return new Head(number, HexFormat.of().formatHex(hash), generation, envelope);
     }
 
     /// This node's, signed; empty while its log is.
@@ -95,11 +99,16 @@ public final class AuditHeads {
         if (head.number() == 0) {
             return new byte[0];
         }
-        if (head.number() != own.number || !head.hash().equals(own.hash)) {
-            byte[] envelope = envelopes.seal(DOMAIN, TYPE, payload(head.number(), head.hash()));
-            own = new Head(head.number(), head.hash(), envelope);
+        if (head.number() != own.number || !head.hash().equals(own.hash) || generation != own.generation) {
+            byte[] envelope = envelopes.seal(DOMAIN, TYPE, payload(head.number(), head.hash(), generation));
+            own = new Head(head.number(), head.hash(), generation, envelope);
         }
         return own.envelope.clone();
+    }
+
+    /// Adds a generation to this node's head. It must be on the disk.
+    synchronized void generation(long stored) {
+        generation = stored;
     }
 
     /// Takes what a member told; what it did not sign is dropped.
@@ -131,10 +140,15 @@ public final class AuditHeads {
         if (heard.size() > MAX_MEMBERS) {
             heard.remove(heard.keySet().iterator().next());
         }
-        if (known.contains(head)
-                || known.stream()
-                        .anyMatch(k -> k.number == head.number && k.hash().equals(head.hash()))) {
-            return;
+        for (int i = 0; i < known.size(); i++) {
+            Head same = known.get(i);
+            if (same.number == head.number && same.hash.equals(head.hash)) {
+                if (head.generation > same.generation) {
+                    known.set(i, head);
+                    changed = true;
+                }
+                return;
+            }
         }
         if (!known.isEmpty() && head.number <= known.getLast().number) {
             LOG.log(

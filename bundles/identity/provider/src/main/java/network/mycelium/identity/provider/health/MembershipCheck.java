@@ -43,7 +43,13 @@ public final class MembershipCheck implements HealthCheck {
     public Finding look() throws IOException {
         MembershipMonitor there = monitor;
         if (there != null) {
-            return MembershipProblems.of(there.report(), Instant.now());
+            Finding found = MembershipProblems.of(there.report(), Instant.now());
+            // No problem by itself: each kind of data reports what it cannot recover.
+            return there.rolledBack()
+                    .map(time -> new Finding(
+                            found.detail() + "; this node's disk went back in time, noticed at " + time,
+                            found.problems()))
+                    .orElse(found);
         }
         if (Files.notExists(directory.resolve("genesis"))) {
             return new Finding(

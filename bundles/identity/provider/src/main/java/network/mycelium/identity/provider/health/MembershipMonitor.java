@@ -1,6 +1,8 @@
 package network.mycelium.identity.provider.health;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.core.state.Usage;
 import network.mycelium.identity.provider.statements.StatementCompaction;
@@ -9,6 +11,11 @@ import network.mycelium.identity.provider.statements.StatementCompaction;
 /// network. Thread-safe.
 public interface MembershipMonitor {
     MembershipReport report();
+
+    /// When this process found that the node's disk went back in time.
+    default Optional<Instant> rolledBack() {
+        return Optional.empty();
+    }
 
     List<Usage> usage();
 

@@ -25,12 +25,12 @@ class AuditMessagesTest {
                 messages,
                 random,
                 payload -> AuditHeads.head(payload, payload),
-                head -> AuditHeads.payload(head.number(), head.hash()));
+                head -> AuditHeads.payload(head.number(), head.hash(), head.generation()));
     }
 
     @Test
     void the_page_has_these_bytes() throws Exception {
-        byte[] head = AuditHeads.payload(7, HexFormat.of().formatHex(new byte[32]));
+        byte[] head = AuditHeads.payload(7, HexFormat.of().formatHex(new byte[32]), 0);
         VectorPage.check(
                 "audit.md",
                 Map.of("head", head, "envelope", Keys.envelopes(1).seal("mycelium-audit-head", new byte[0], head)));
