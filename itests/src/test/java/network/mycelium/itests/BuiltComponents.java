@@ -17,7 +17,7 @@ import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 
 /// The components of the distribution.
-final class BuiltComponents {
+public final class BuiltComponents {
     private BuiltComponents() {}
 
     /// Waits until a node runs that version of a component.
@@ -29,7 +29,7 @@ final class BuiltComponents {
     }
 
     /// Writes a component as it was built, but with another version.
-    static Path withVersion(String name, String version, Path directory) throws IOException {
+    public static Path withVersion(String name, String version, Path directory) throws IOException {
         Path jar = directory.resolve("%s-%s.jar".formatted(name, version));
         try (Stream<Path> built = Files.list(NodeProcess.dist().resolve("repository/bundles"))) {
             Files.copy(

@@ -12,7 +12,7 @@ import network.mycelium.testkit.NodeProcess;
 import org.json.JSONObject;
 
 /// The HTTP port of a node, with a token.
-record HttpAccess(URI root, String token) {
+public record HttpAccess(URI root, String token) {
     /// @param component `http`, or `dashboard`, which brings it
     /// @param access a level, or `operator` for a token that may also sign
     static HttpAccess open(NodeProcess node, String component, String access) throws IOException {

@@ -16,7 +16,7 @@ import network.mycelium.testkit.kubernetes.KubernetesClient;
 import org.json.JSONObject;
 
 /// kubectl, Helm and raw requests for the Kubernetes API of a node.
-record KubernetesAccess(Path kubeconfig) {
+public record KubernetesAccess(Path kubeconfig) {
     /// Lets the nodes of a network listen on free ports.
     static TestNetwork withFreePorts(TestNetwork network) {
         return network.set("network.mycelium.kubernetes", "port = 0").set("network.mycelium.http", "port = 0");
@@ -25,7 +25,7 @@ record KubernetesAccess(Path kubeconfig) {
     /// Waits until the node serves the API, and creates a token.
     ///
     /// @param options of `kubeconfig`
-    static KubernetesAccess open(NodeProcess node, String... options) throws IOException {
+    public static KubernetesAccess open(NodeProcess node, String... options) throws IOException {
         TestNetwork.awaitActive(node, "kubernetes");
         await().atMost(TestNetwork.SOON)
                 .untilAsserted(() -> assertThat(status(node).toMap()).containsEntry("ready", true));
@@ -43,11 +43,11 @@ record KubernetesAccess(Path kubeconfig) {
     /// Skips the test if the program is not installed.
     ///
     /// @param name such as `kubectl-1.34` or `helm-4`
-    Kubectl program(String name) {
+    public Kubectl program(String name) {
         return new Kubectl(KubernetesPrograms.path(name), kubeconfig);
     }
 
-    KubernetesClient client() throws IOException, GeneralSecurityException {
+    public KubernetesClient client() throws IOException, GeneralSecurityException {
         return new KubernetesClient(kubeconfig);
     }
 }

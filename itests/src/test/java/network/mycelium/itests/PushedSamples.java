@@ -8,9 +8,10 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.stream.IntStream;
 
 /// Stores series on a node by Prometheus's remote write.
-final class PushedSamples {
+public final class PushedSamples {
     private static final int SNAPPY_LITERAL_WITH_32_BIT_LENGTH = 63 << 2;
 
     private interface Fields {
@@ -24,12 +25,20 @@ final class PushedSamples {
     /// @param labels names and values in turn
     static void ramp(HttpAccess http, String... labels) throws Exception {
         long start = System.currentTimeMillis() - 60_000;
+        push(http, start, IntStream.rangeClosed(0, 60).asDoubleStream().toArray(), labels);
+    }
+
+    /// Stores one sample for each second.
+    ///
+    /// @param start the time of the first, in milliseconds since 1970
+    /// @param labels names and values in turn
+    public static void push(HttpAccess http, long start, double[] values, String... labels) throws Exception {
         ByteString series = message(out -> {
             for (int i = 0; i < labels.length; i += 2) {
                 out.writeBytes(1, label(labels[i], labels[i + 1]));
             }
-            for (int second = 0; second <= 60; second++) {
-                out.writeBytes(2, sample(start + 1000L * second, second));
+            for (int second = 0; second < values.length; second++) {
+                out.writeBytes(2, sample(start + 1000L * second, values[second]));
             }
         });
         ByteString request = message(out -> out.writeBytes(1, series));

@@ -14,7 +14,7 @@ import network.mycelium.repository.provider.publish.ReleaseKey;
 /// The built distribution under other versions, as signed archives.
 ///
 /// @param directory for the archives
-record TestArchives(Path directory) {
+public record TestArchives(Path directory) {
     /// Signs with the functions of `scripts/dist`, so that a node verifies what a release really has.
     private static final String PACK = """
             set -euo pipefail
@@ -27,7 +27,7 @@ record TestArchives(Path directory) {
     /// An archive without a Java runtime.
     ///
     /// @param without what the names of the core's bundles that it lacks begin with
-    Path portable(String version, String... without) throws Exception {
+    public Path portable(String version, String... without) throws Exception {
         return pack(copy("mycelium-" + version, version, without), Assembler.releaseKey());
     }
 

@@ -36,6 +36,8 @@ public final class ContainerNetwork implements AutoCloseable {
     public final Laboratory laboratory;
     public final TestNetwork network;
     public final List<NodeProcess> nodes = new ArrayList<>();
+    /// By host; empty if the homes are on the test's own file system.
+    private final List<HostDisk> disks = new ArrayList<>();
 
     public ContainerNetwork(Path temp, int size) throws Exception {
         this(temp, size, new TestNetwork(temp));
@@ -43,6 +45,18 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// @param network has the settings for the nodes, and no nodes yet; it is closed with this one
     public ContainerNetwork(Path temp, int size, TestNetwork network) throws Exception {
+        this(temp, size, network, Optional.empty());
+    }
+
+    /// A network whose hosts each mount a [disk][#disk] of their own at `disk` in `temp`. It has the node's home.
+    ///
+    /// @param images the directory for the disks' files
+    public static ContainerNetwork withDisks(Path temp, int size, Path images) throws Exception {
+        assumeTrue(HostDisk.isAvailable(), "xfs_io is missing; scripts/test-needs installs it");
+        return new ContainerNetwork(temp, size, new TestNetwork(temp), Optional.of(images));
+    }
+
+    private ContainerNetwork(Path temp, int size, TestNetwork network, Optional<Path> images) throws Exception {
         needed();
         laboratory = new Laboratory(temp, size);
         this.network = network;
@@ -50,7 +64,10 @@ public final class ContainerNetwork implements AutoCloseable {
             for (Host host : laboratory.hosts()) {
                 host.under(network.conditions());
             }
-            setting(temp.resolve("node0"), "registry.port = " + REGISTRY);
+            for (int i = 0; images.isPresent() && i < size; i++) {
+                disks.add(new HostDisk(host(i), images.get().resolve("disk" + i), temp.resolve("disk/node" + i)));
+            }
+            setting(temp.resolve(home(0)), "registry.port = " + REGISTRY);
             List<Callable<NodeProcess>> boots = new ArrayList<>();
             for (int i = 0; i < size; i++) {
                 int number = i;
@@ -91,7 +108,16 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// Boots a node on its host, or boots it again.
     public NodeProcess boot(int number) throws Exception {
-        return network.node("node" + number, host(number).prefix());
+        return network.node(home(number), host(number).prefix());
+    }
+
+    private String home(int number) {
+        return (disks.isEmpty() ? "node" : "disk/node") + number;
+    }
+
+    /// The disk of a host, in a network [#withDisks].
+    public HostDisk disk(int number) {
+        return disks.get(number);
     }
 
     /// The same for one that was there.
@@ -102,11 +128,19 @@ public final class ContainerNetwork implements AutoCloseable {
 
     /// A power cut of one host: its cable is pulled, and all its processes are killed, with its containers, virtual
     /// machines and all that these have in memory. It is connected again when it [boots][#bootAgain].
+    /// A host with its own disk also loses its unsynced writes, mounts, interfaces and firewall rules.
     public void cutPower(int number) throws Exception {
         Host host = host(number);
         host.connect(false);
+        if (!disks.isEmpty()) {
+            disk(number).crash();
+        }
         nodes.get(number).kill();
         Inhabitants.end(nodes.get(number).home, List.of(host.namespaces()));
+        if (!disks.isEmpty()) {
+            host.reboot();
+            disk(number).mount();
+        }
     }
 
     /// Waits until so many nodes vote on who gets fences. Before that the next fault may take their majority.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import network.mycelium.testkit.conditions.Condition;
 
@@ -31,8 +32,9 @@ public final class Host {
             """;
 
     private final int number;
-    private final Namespaces own;
     private final Namespaces cable;
+    private final Set<String> unreachable = ConcurrentHashMap.newKeySet();
+    private volatile Namespaces own;
     private volatile String address;
     private volatile Optional<SlowLink> link = Optional.empty();
     private volatile Optional<Host> router = Optional.empty();
@@ -64,6 +66,55 @@ public final class Host {
             run("sh", "-ec", CUBIC);
         }
         return this;
+    }
+
+    /// Configures the interface of a laboratory's host.
+    void configure() throws IOException {
+        String add = address.contains(":") ? "%s/64 dev eth0 nodad" : "%s/24 dev eth0";
+        run(
+                "sh",
+                "-ec",
+                "ip addr flush dev eth0 scope global; ip link set eth0 up; ip addr add %s; ip route replace %s dev eth0"
+                        .formatted(add.formatted(address), "224.0.0.0/4"));
+        if (link.isPresent()) {
+            run("sh", "-ec", CUBIC);
+        }
+        for (String peer : unreachable) {
+            drop(peer);
+        }
+    }
+
+    /// Discards what its kernel knows: mounts, interfaces and firewall rules. Its processes have to have ended.
+    void reboot() throws IOException {
+        try (Namespaces previous = own) {
+            own = Namespaces.begin("true");
+            previous.run("ip", "link", "set", "eth0", "netns", Long.toString(own.pid()));
+        }
+        configure();
+    }
+
+    /// Gives a laboratory's host another address in its subnet, as a DHCP server may. Two calls restore the first one.
+    public void changeAddress() throws IOException {
+        String prefix = address.replaceFirst("\\d+$", "");
+        address = prefix + (address.equals(prefix + (number + 1)) ? number + 101 : number + 1);
+        configure();
+    }
+
+    /// Silently loses all packets from this host to another one on its switch, until [#restoreLinks].
+    public void dropPacketsTo(Host peer) throws IOException {
+        unreachable.add(peer.address);
+        drop(peer.address);
+    }
+
+    /// No interface has this hardware address. Unlike a firewall rule, the entry survives `nft flush ruleset`.
+    private void drop(String peer) throws IOException {
+        run("ip", "neigh", "replace", peer, "lladdr", "02:00:00:00:00:01", "dev", "eth0", "nud", "permanent");
+    }
+
+    /// Ends [#dropPacketsTo].
+    public void restoreLinks() throws IOException {
+        unreachable.clear();
+        run("ip", "neigh", "flush", "dev", "eth0", "nud", "permanent");
     }
 
     void placeBehind(Host device) {

@@ -53,11 +53,7 @@ public final class Laboratory implements AutoCloseable {
                 "-ec",
                 "ip link add p%1$d type veth peer name eth0 netns %2$d; ip link set p%1$d master switch up"
                         .formatted(number, own.pid()));
-        own.run(
-                "sh",
-                "-ec",
-                "ip addr add %s/24 dev eth0; ip link set eth0 up; ip route add 224.0.0.0/4 dev eth0"
-                        .formatted(host.address()));
+        host.configure();
         return host.under(Condition.selected());
     }
 
