@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
@@ -209,6 +210,56 @@ class ReplicatedVolumesPageIT {
 
         assertThat(network.host(0).run("tar", "-xOf", file, "./file")).isEqualTo("unsynced\n");
         network.undeploy("last");
+    }
+
+    private static String served(String deployment) throws IOException {
+        network.deploy(deployment, "--replicas", "1", "--wait", "300");
+        return in(deployment, "cat /data/file");
+    }
+
+    private static String awaitRetained(String deployment, String node, String form) {
+        return await().atMost(LONGEST)
+                .until(
+                        () -> rows(founder, "volume", "list", deployment).stream()
+                                .filter(row -> row.getString("node").equals(node))
+                                .map(row -> row.getString("name"))
+                                .filter(name -> name.matches(form))
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    @Test
+    void an_operator_switches_to_what_another_node_imported_and_back_to_the_retained_copy() throws Exception {
+        founder.send("node", "maintenance", "off").ok();
+        network.deploy(
+                "undo --image busybox --command sleep --command 100000 --wait 300 --volume data:/data:replicated,size=1G"
+                        .split(" "));
+        awaitCopies("undo", "current", "in-sync", "in-sync");
+        in("undo", "echo old >/data/file; sync /data/file /data");
+        founder.send("container", "scale", "undo", "0").ok();
+        Files.writeString(Files.createDirectory(temp.resolve("new")).resolve("file"), "new");
+        String file = temp.resolve("new.tar").toString();
+        network.host(0).run("tar", "-C", temp.resolve("new").toString(), "-cf", file, ".");
+        await().atMost(LONGEST).until(() -> network.holders("undo").isEmpty());
+
+        assertThat(network.nodes
+                        .get(1)
+                        .send("volume", "import", "undo_data", file, "--yes")
+                        .ok()
+                        .out())
+                .contains("`volume force undo_data node1`");
+        awaitRetained("undo", "node1", "undo_data.imported");
+        founder.send("volume", "force", "undo_data", "node1", "--yes").ok();
+        assertThat(served("undo")).isEqualTo("new");
+
+        String old = awaitRetained("undo", "founder", "undo_data-.*");
+        founder.send("container", "scale", "undo", "0").ok();
+        founder.send("volume", "restore", "undo_data", old, "--yes").ok();
+        // Scripts of earlier releases continue so.
+        founder.send("volume", "force", "undo_data", "founder", "--yes").ok();
+        assertThat(served("undo")).isEqualTo("old");
+        network.undeploy("undo");
     }
 
     @Test
