@@ -80,6 +80,7 @@
     <module>repository-index/maven</module>
     <module>repository-index/delta</module>
     <module>minimal-core/updater</module>
+    <module>bundles/backup</module>
     <module>component-manager/director</module>
     <module>bundles/shell/api</module>
     <module>bundles/shell/provider</module>

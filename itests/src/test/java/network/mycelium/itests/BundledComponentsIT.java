@@ -120,6 +120,7 @@ public class BundledComponentsIT {
     /// How each component is used. A new component fails the test until it is listed here.
     private Map<String, Use> uses() {
         Map<String, Use> uses = new TreeMap<>();
+        uses.put("backup", () -> contains(run("node", "metrics"), "mycelium_backup_"));
         uses.put("bft", () -> contains(run("bft", "status"), "no validators"));
         uses.put("containers", () -> contains(run("container", "images"), "(none)"));
         uses.put("dashboard", () -> contains(get("/dashboard/"), "<title>Mycelium</title>"));

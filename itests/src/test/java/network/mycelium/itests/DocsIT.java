@@ -44,7 +44,7 @@ class DocsIT {
 
     @Test
     void so_does_whoever_has_one_node_and_follows_the_page_of_a_task() throws Exception {
-        followAll("docs/ipfs.md", "ipfs-bundle/README.md", "docs/backup.md", "docs/dashboard.md");
+        followAll("docs/ipfs.md", "ipfs-bundle/README.md", "docs/node-backup.md", "docs/dashboard.md");
     }
 
     @Test

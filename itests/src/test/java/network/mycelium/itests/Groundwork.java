@@ -53,8 +53,8 @@ final class Groundwork {
                             stop("alder"),
                             stop("oak"),
                             "mycelium node health 2>&1 | grep 'no majority.*: alder, oak'")),
-            entry("docs/backup.md#Back up a node", List.of(UP, INIT, PASSPHRASE)),
-            entry("docs/backup.md#Restore a node", List.of(LOSS)),
+            entry("docs/node-backup.md#Back up a node", List.of(UP, INIT, PASSPHRASE)),
+            entry("docs/node-backup.md#Restore a node", List.of(LOSS)),
             entry(
                     "docs/dashboard.md#Open the dashboard",
                     List.of(UP, "mycelium node config network.mycelium.http port=0")));

@@ -1,5 +1,6 @@
 package network.mycelium.backup;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -13,6 +14,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
@@ -42,8 +44,23 @@ public final class Restore {
     ///
     /// @throws BackupException if the home is used or not empty, or the backup cannot be used
     public Manifest run() throws IOException {
-        checkFree();
+        return run(List.of(), Map.of());
+    }
+
+    /// A further backup, which gives the files that the home lacks.
+    ///
+    /// @param prefix of the paths that are taken from it
+    public record Supplement(BackupReader backup, String prefix) {}
+
+    /// As [#run()], with more content.
+    ///
+    /// @param files by their paths in the home; they replace those of the backups
+    public Manifest run(List<Supplement> supplements, Map<String, byte[]> files) throws IOException {
+        checkFree(home);
         Manifest manifest = backup.check(room());
+        for (Supplement supplement : supplements) {
+            supplement.backup.check(room() - manifest.bytes());
+        }
         AtomicFiles.createFolders(home);
         Path marker = home.resolve(MARKER);
         var mode = Files.exists(marker) ? StandardOpenOption.WRITE : StandardOpenOption.CREATE_NEW;
@@ -56,7 +73,7 @@ public final class Restore {
             boolean isWhole = false;
             try {
                 erase();
-                write(manifest);
+                write(manifest, supplements, files);
                 isWhole = true;
             } finally {
                 if (!isWhole) {
@@ -77,19 +94,20 @@ public final class Restore {
         }
     }
 
-    private void checkFree() throws IOException {
+    /// @throws BackupException if the home is used or not empty
+    public static void checkFree(Path home) throws IOException {
         if (!Files.exists(home)
                 || Files.exists(home.resolve(MARKER))
                 || list(home).isEmpty()) {
             return;
         }
         throw new BackupException(
-                isUsed()
+                isUsed(home)
                         ? "A node runs in %s. Restore into an empty home: name one with --home DIR.".formatted(home)
                         : "The home %s is not empty. Move it away, or name another with --home DIR.".formatted(home));
     }
 
-    private boolean isUsed() throws IOException {
+    private static boolean isUsed(Path home) throws IOException {
         Path lock = home.resolve(LOCK);
         if (!Files.exists(lock)) {
             return false;
@@ -114,7 +132,7 @@ public final class Restore {
         return Files.getFileStore(there).getUsableSpace();
     }
 
-    private void write(Manifest checked) throws IOException {
+    private void write(Manifest checked, List<Supplement> supplements, Map<String, byte[]> files) throws IOException {
         close(home);
         Path restored = home.resolve(RESTORED);
         Files.createDirectories(restored.getParent());
@@ -122,6 +140,17 @@ public final class Restore {
         Manifest written = backup.read(checked.bytes(), (path, content) -> write(path, content, folders));
         if (!written.equals(checked)) {
             throw new BackupException("The backup was changed while it was read: restore it again.");
+        }
+        for (Supplement supplement : supplements) {
+            supplement.backup.read(Long.MAX_VALUE, (path, content) -> {
+                if (path.startsWith(supplement.prefix) && !Files.exists(home.resolve(path))) {
+                    write(path, content, folders);
+                }
+            });
+        }
+        for (var file : files.entrySet()) {
+            Files.deleteIfExists(home.resolve(file.getKey()));
+            write(file.getKey(), new ByteArrayInputStream(file.getValue()), folders);
         }
         AtomicFiles.write(restored, "made %s\nrestored %s\n".formatted(checked.made(), Instant.now()));
         for (Path folder : folders) {

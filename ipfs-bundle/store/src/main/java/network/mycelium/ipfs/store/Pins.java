@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.BlockSource;
@@ -82,13 +83,18 @@ public final class Pins {
     /// The owners with this prefix that have internal pins, in order.
     public SortedSet<String> internalOwners(String prefix) {
         SortedSet<String> owners = new TreeSet<>();
+        forEachInternal(prefix, (owner, _) -> owners.add(owner));
+        return owners;
+    }
+
+    /// Shows the owner and the root of each internal pin whose owner has this prefix.
+    public void forEachInternal(String prefix, BiConsumer<String, Cid> visitor) {
         references.forEachPin(pin -> {
             if (pin.name().startsWith(INTERNAL + prefix)) {
-                owners.add(pin.name().substring(INTERNAL.length()));
+                visitor.accept(pin.name().substring(INTERNAL.length()), pin.root());
             }
             return true;
         });
-        return owners;
     }
 
     /// Whether the root has an internal pin.

@@ -25,7 +25,10 @@ import network.mycelium.node.text.TextFile;
 /// @param passphrase a file whose first line it is, `-` for the standard input, or empty to be asked
 public record RestoreCommand(Path home, Path file, String passphrase) {
     public static final String NAME = "restore";
-    private static final String USAGE = "Usage: mycelium restore FILE [--home DIR] [--passphrase-file FILE|-]";
+    private static final String USAGE = """
+            Usage: mycelium restore FILE [--home DIR] [--passphrase-file FILE|-]
+                   mycelium restore --from TARGET --passphrase-file FILE|- [--env-file FILE] [--home DIR]
+                                    [--at TIME] [--series SERIES] [--code FILE]""";
 
     /// @param home what was named before the command, or the usual one
     /// @param words behind the command

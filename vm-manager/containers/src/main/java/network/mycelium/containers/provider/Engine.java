@@ -3,6 +3,7 @@ package network.mycelium.containers.provider;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -38,6 +39,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.backup.BackupPart;
 import network.mycelium.node.command.Access;
 import network.mycelium.support.process.RestartRequest;
 import org.osgi.framework.BundleContext;
@@ -308,6 +310,11 @@ public final class Engine {
     /// Bytes that snapshots of virtual machines may take here.
     public long snapshots() {
         return (long) config.snapshots_gigabytes() << 30;
+    }
+
+    /// Whether this node is fetching the data of a restored network. A workload might start without it.
+    public boolean isRestoring() {
+        return Files.exists(home.getParent().resolveSibling(BackupPart.RESTORING));
     }
 
     /// For files of single containers.

@@ -337,6 +337,10 @@ public final class VolumeStore {
         }
     }
 
+    public Path image(String name) {
+        return folder.resolve(name).resolve(IMAGE);
+    }
+
     /// Whether it is mounted.
     public synchronized boolean isUsed(String name) throws IOException {
         return used.containsKey(name) || Mounts.isPoint(folder.resolve(name).resolve(MOUNTED));

@@ -18,10 +18,12 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.CommandRunner;
 import network.mycelium.node.command.Table;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.service.component.ComponentServiceObjects;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -67,8 +69,10 @@ public final class RebuildCommand implements CommandGroup {
     @Override
     public CommandList commands() {
         Command rebuild = Command.named("rebuild", "Recover the network after members are permanently lost")
-                .details("Without --lost, it lists the unreachable members and the steps, and changes nothing.")
+                .details(
+                        "Without --lost or --all, it lists the unreachable members and the steps, and changes nothing.")
                 .option("--lost MEMBER,...", "The members to remove")
+                .option("--all", "Remove all other members, after a restore. It refuses if one is reachable")
                 .option("--code FILE", PATH, "File with one recovery code on each line, or - for standard input")
                 .usesKey()
                 .localOnly()
@@ -86,6 +90,9 @@ public final class RebuildCommand implements CommandGroup {
     }
 
     private Object recover(Arguments a, PrintStream out) throws Exception {
+        if (a.has("--all")) {
+            return rebuildAlone(codes(a));
+        }
         Director here = NetworkIdentity.needed(director);
         List<String> unreachable =
                 unreachable(here).stream().map(NodeReport::peer).toList();
@@ -102,6 +109,44 @@ public final class RebuildCommand implements CommandGroup {
             return "All members are reachable; there is nothing to rebuild.";
         }
         return plan(lost, isAlone, a, out);
+    }
+
+    private Table rebuildAlone(List<String> codes) throws Exception {
+        var deadline = ProgressDeadline.loadAdjusted(TIMEOUT);
+        while (director == null && deadline.sleep(AGAIN)) {
+            // The node has just booted.
+        }
+        Director here = NetworkIdentity.needed(director);
+        // Until then, members that live may not have been heard.
+        while (here.stage() != Director.Stage.SETTLED) {
+            Thread.sleep(AGAIN);
+        }
+        List<String> unreachable =
+                unreachable(here).stream().map(NodeReport::peer).toList();
+        List<Member> others = others();
+        List<Member> living = others.stream()
+                .filter(member -> !unreachable.contains(member.peer().toString()))
+                .toList();
+        if (!living.isEmpty()) {
+            throw new CommandException(
+                    1,
+                    ("The network is not lost: this node reaches %s, and remains one of its members."
+                                    + " `network rebuild` lists the members that are lost.")
+                            .formatted(names(living, ", ")));
+        }
+        Table table = rebuild(others, true, codes);
+        // An operator that joined with a ticket is still a member after its removal from the charter.
+        for (Member member : others()) {
+            identity.revoke(member.peer());
+            table.row("revoke member " + member.name(), "done");
+        }
+        return table;
+    }
+
+    private List<Member> others() {
+        return identity.members().stream()
+                .filter(member -> !member.revoked() && !member.peer().equals(host.id()))
+                .toList();
     }
 
     private List<NodeReport> unreachable(Director here) {
@@ -187,6 +232,9 @@ public final class RebuildCommand implements CommandGroup {
             if (answer.error().contains("--empty") && !words.contains("--empty")) {
                 words.add("--empty");
                 continue;
+            }
+            if (answer.error().contains("has a majority and a leader")) {
+                return "not needed";
             }
             if (answer.exit() == 0 || System.nanoTime() - end > 0) {
                 return answer.exit() == 0 ? "done" : answer.error();

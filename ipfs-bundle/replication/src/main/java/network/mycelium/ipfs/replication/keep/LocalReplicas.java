@@ -60,7 +60,8 @@ public final class LocalReplicas {
         return owner(pin).isPresent();
     }
 
-    private static Optional<PeerId> owner(Pin pin) {
+    /// The member for whom a pin is a replica; empty for other pins.
+    public static Optional<PeerId> owner(Pin pin) {
         if (!pin.name().startsWith(FOR)) {
             return Optional.empty();
         }

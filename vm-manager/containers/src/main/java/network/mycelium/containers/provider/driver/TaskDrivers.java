@@ -67,6 +67,9 @@ public final class TaskDrivers implements TaskLauncher {
 
     @Override
     public RuntimeTask start(Deployment deployment, TaskContext context) throws Exception {
+        if (engine.isRestoring()) {
+            throw new WaitingException(InstanceHealth.State.STARTING, "waits until the network's data is restored");
+        }
         StartGuard.Permit permit = guard.permit(deployment);
         if (context.replica() > permit.replicas()) {
             throw new WaitingException(InstanceHealth.State.STARTING, permit.reason());

@@ -24,7 +24,7 @@ public record StoredDisk(Path folder, String id, String image, State state, Line
 
     private static final int ID_PREFIX = 8;
     private static final int ID_SUFFIX = 6;
-    private static final String ABOUT = "about";
+    static final String ABOUT = "about";
 
     enum State {
         /// It is being created or copied, and is useless after a crash.

@@ -16,11 +16,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import network.mycelium.backup.BackupWriter;
 import network.mycelium.backup.Manifest;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.backup.Backup;
 import network.mycelium.node.backup.BackupSource;
+import network.mycelium.node.backup.HomeBackup;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandGroup;
@@ -37,8 +39,8 @@ import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
 /// `node:backup` the home of this node in one file, while the node runs. `mycelium restore` reads it.
-@Component(service = CommandGroup.class)
-public final class BackupCommands implements CommandGroup {
+@Component(service = {CommandGroup.class, HomeBackup.class})
+public final class BackupCommands implements CommandGroup, HomeBackup {
     /// Lines of the status by which people know a node.
     private static final List<String> ABOUT = List.of("network", "peer");
 
@@ -96,7 +98,7 @@ public final class BackupCommands implements CommandGroup {
         var written = new Object() {
             Manifest manifest;
         };
-        AtomicFiles.writePrivate(file, to -> written.manifest = write(to, passphrase, a.has("--all")));
+        AtomicFiles.writePrivate(file, to -> written.manifest = write(to, passphrase, a.has("--all"), _ -> true));
         return told(file, written.manifest, passphrase.isPresent());
     }
 
@@ -113,7 +115,22 @@ public final class BackupCommands implements CommandGroup {
         return Optional.of(text.toCharArray());
     }
 
-    private Manifest write(OutputStream to, Optional<char[]> passphrase, boolean full) throws IOException {
+    @Override
+    public void write(OutputStream out, char[] passphrase) throws IOException {
+        write(out, Optional.of(passphrase), false, _ -> true);
+    }
+
+    @Override
+    public void writeCaches(OutputStream out, List<String> without) throws IOException {
+        write(
+                out,
+                Optional.empty(),
+                true,
+                path -> HomeFiles.isCached(home, path) && without.stream().noneMatch(Path.of(path)::startsWith));
+    }
+
+    private Manifest write(OutputStream to, Optional<char[]> passphrase, boolean full, Predicate<String> wanted)
+            throws IOException {
         Instant made = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         var buffered = new BufferedOutputStream(to, 1 << 16);
         var writer = new BackupWriter(buffered, passphrase);
@@ -125,7 +142,9 @@ public final class BackupCommands implements CommandGroup {
 
             @Override
             public void add(String path, Content content) throws IOException {
-                writer.add(path, content::writeTo);
+                if (wanted.test(path)) {
+                    writer.add(path, content::writeTo);
+                }
             }
         };
         List<String> theirs = new ArrayList<>();
@@ -178,7 +197,7 @@ public final class BackupCommands implements CommandGroup {
                                 isLocked
                                         ? ", locked by the passphrase: keep that elsewhere."
                                         : ": anyone who has this file can act as this node.",
-                                "It has no volumes, VM disks or IPFS content: use `volume export` and `vm export`."),
+                                "It has no volumes, VM disks or IPFS content: `backup schedule` covers those."),
                 data);
     }
 }

@@ -42,6 +42,16 @@ final class HomeFiles extends SimpleFileVisitor<Path> {
         this.backup = backup;
     }
 
+    /// Whether only a full backup has this file.
+    static boolean isCached(Path home, String path) {
+        for (Path folder = Path.of(path).getParent(); folder != null; folder = folder.getParent()) {
+            if (CACHES.contains(folder.toString()) || !BackupMarks.allow(home.resolve(folder), false)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void add() throws IOException {
         for (String folder : FOLDERS) {
             walk(folder);

@@ -1,0 +1,137 @@
+package network.mycelium.backups;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import network.mycelium.backups.RestorePlan.Pending;
+import network.mycelium.files.AtomicFiles;
+import network.mycelium.identity.Member;
+import network.mycelium.node.backup.BackupPart;
+
+/// The second step of restoring a network: the first node gives each component its data. It continues after a restart.
+/// One thread at a time.
+///
+/// @param parts gives those that are registered now
+record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<BackupPart>> parts) {
+    private static final Logger LOG = System.getLogger(DataRestore.class.getName());
+
+    boolean isPending() {
+        return Files.exists(home.resolve(RestorePlan.FILE));
+    }
+
+    /// Whether workloads and backups wait.
+    boolean isHolding() {
+        return Files.exists(home.resolve(BackupPart.RESTORING));
+    }
+
+    /// Restores what it can.
+    ///
+    /// @return why items are still missing, by their names
+    /// @throws IOException if workloads still wait
+    Map<String, String> proceed() throws IOException, InterruptedException {
+        RestorePlan plan = RestorePlan.read(home);
+        if (!plan.begun() && !begin(plan)) {
+            return Map.of();
+        }
+        Restic restic = Restic.of(plan.target(), home);
+        Map<String, List<Pending>> left = plan.items().stream()
+                .collect(Collectors.groupingBy(Pending::component, TreeMap::new, Collectors.toList()));
+        Map<String, String> failures = new TreeMap<>();
+        List<BackupPart> present = parts.get().stream()
+                .filter(part -> left.containsKey(part.component()))
+                .sorted(Comparator.comparing(part -> !part.restoresFirst()))
+                .toList();
+        left.keySet().removeIf(component -> dropsAbsent(component, left.get(component), present, failures));
+        if (isHolding() && !failures.isEmpty()) {
+            throw new IOException(failures.values().iterator().next());
+        }
+        for (BackupPart part : present) {
+            List<Pending> items = left.get(part.component());
+            Map<String, String> failed =
+                    restore(part, items.stream().map(one -> one.stored(restic)).toList());
+            failed.forEach((name, why) -> failures.put(part.component() + "/" + name, why));
+            left.put(
+                    part.component(),
+                    items.stream()
+                            .filter(one -> failures.containsKey(one.item()))
+                            .toList());
+            plan.begunWith(left.values().stream().flatMap(List::stream).toList())
+                    .write(home);
+        }
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        AtomicFiles.delete(home.resolve(BackupPart.RESTORING));
+        if (failures.isEmpty()) {
+            AtomicFiles.delete(home.resolve(RestorePlan.FILE));
+        }
+        return failures;
+    }
+
+    /// One component's failure does not keep the workloads of the others waiting, unless they depend on it.
+    private Map<String, String> restore(BackupPart part, List<BackupPart.Stored> items)
+            throws IOException, InterruptedException {
+        try {
+            return part.restore(items, Nodes.label(nodes.self()));
+        } catch (IOException | RuntimeException e) {
+            if (part.restoresFirst()) {
+                throw e;
+            }
+            return items.stream().collect(Collectors.toMap(BackupPart.Stored::name, _ -> BackupRun.reason(e)));
+        }
+    }
+
+    /// A component that is not loaded is awaited, unless no member had its data any more.
+    private static boolean dropsAbsent(
+            String component, List<Pending> items, List<BackupPart> present, Map<String, String> failures) {
+        if (present.stream().anyMatch(part -> part.component().equals(component))) {
+            return false;
+        }
+        items.stream()
+                .filter(Pending::current)
+                .forEach(one -> failures.put(one.item(), "the component %s is not running".formatted(component)));
+        return items.stream().noneMatch(Pending::current);
+    }
+
+    /// The components that have data in the backup.
+    Set<String> components() throws IOException {
+        return RestorePlan.read(home).items().stream()
+                .filter(Pending::current)
+                .map(Pending::component)
+                .collect(Collectors.toSet());
+    }
+
+    /// @return false if the network still exists. Its data is newer, so the node has merely rejoined it
+    private boolean begin(RestorePlan plan) throws IOException {
+        List<Member> others = nodes.others();
+        if (others.stream().anyMatch(nodes::isReachable)) {
+            LOG.log(Level.WARNING, "Members of the network are reachable, so no data is restored from the backup");
+            AtomicFiles.delete(home.resolve(BackupPart.RESTORING));
+            AtomicFiles.delete(home.resolve(RestorePlan.FILE));
+            return false;
+        }
+        if (!others.isEmpty()) {
+            throw new IOException("the lost nodes are still members; `network rebuild --all` removes them");
+        }
+        Schedule old = schedules.get();
+        if (!old.series().equals(plan.series())) {
+            schedules.set(new Schedule(
+                    plan.target(), old.every(), old.offset(), old.retention(), plan.series(), Instant.now()));
+        }
+        if (!schedules.get().series().equals(plan.series())) {
+            throw new IOException("the new backup series needs more signatures; see `network proposals`");
+        }
+        plan.begunWith(plan.items()).write(home);
+        return true;
+    }
+}

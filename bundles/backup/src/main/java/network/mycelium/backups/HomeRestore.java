@@ -1,0 +1,109 @@
+package network.mycelium.backups;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import network.mycelium.backup.BackupReader;
+import network.mycelium.backup.Restore;
+import network.mycelium.node.backup.BackupPart;
+
+/// The first step of restoring a network: it turns an operator's backup into a node home, with a [RestorePlan].
+///
+/// @param restic opened with the operator's passphrase
+/// @param scratch an empty directory for the downloads
+record HomeRestore(Restic restic, Path scratch) {
+    private static final int SERIES_LENGTH = 6;
+
+    /// Every node can write an unencrypted item, so it supplies no settings and no state.
+    private static final List<String> CACHES = List.of("cache/", "cores/", "data/");
+
+    static String randomSeries() {
+        return UUID.randomUUID().toString().substring(0, SERIES_LENGTH);
+    }
+
+    /// @param series empty unless the operator chose one
+    /// @return what it did, for people
+    String into(Path home, Instant until, String series) throws IOException {
+        Restore.checkFree(home);
+        Catalog all = restic.catalog().until(until);
+        Catalog history = all.history(series.isEmpty() ? only(all) : series);
+        Snapshot own = history.home().orElseThrow(this::none);
+        RestorePlan plan = RestorePlan.of(
+                history, own, restic.with(restic.target().forNodes()).hinted(), own.series() + "." + randomSeries());
+        List<Restore.Supplement> caches = new ArrayList<>();
+        for (Snapshot one : history.newest().values()) {
+            if (one.item().startsWith(Catalog.CACHES) && history.members(own).contains(one.node())) {
+                // Another operator may have had the only copy of a bundle.
+                BackupReader reader = download(one, Optional.empty());
+                List<String> prefixes = one.node().equals(own.node()) ? CACHES : List.of("cache/bundles/");
+                prefixes.forEach(prefix -> caches.add(new Restore.Supplement(reader, prefix)));
+            }
+        }
+        BackupReader locked =
+                download(own, Optional.of(restic.target().password().toCharArray()));
+        new Restore(home, locked)
+                .run(caches, Map.of(RestorePlan.FILE, plan.bytes(), BackupPart.RESTORING, new byte[0]));
+        var text = new StringBuilder(
+                "Restored the node %s into %s, as it was at %s.".formatted(own.host(), home, seconds(own.time())));
+        history.lastRuns().values().stream()
+                .filter(run -> history.members(own).contains(run.node()))
+                .forEach(run -> run.all(Snapshot.FAILED)
+                        .forEach(item -> text.append("\nWarning: the last backup of %s lacks %s. %s"
+                                .formatted(
+                                        run.host(),
+                                        item,
+                                        fallback(history.newest().get(item))))));
+        return text.toString();
+    }
+
+    /// @param earlier null if there is none
+    private static String fallback(Snapshot earlier) {
+        return earlier == null ? "No backup has it." : "That of %s is used.".formatted(seconds(earlier.time()));
+    }
+
+    static Instant seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    private IOException none() {
+        return new IOException(
+                "%s has no backup of an operator's node. Check --at and --series.".formatted(restic.target()));
+    }
+
+    private String only(Catalog all) throws IOException {
+        Set<String> candidates = all.candidates();
+        if (candidates.size() > 1) {
+            throw new IOException("Several networks have written backups to %s. Choose one with --series: %s."
+                    .formatted(
+                            restic.target(),
+                            candidates.stream()
+                                    .map(one -> "%s (last at %s)"
+                                            .formatted(
+                                                    one,
+                                                    seconds(all.history(one)
+                                                            .home()
+                                                            .orElseThrow()
+                                                            .time())))
+                                    .collect(Collectors.joining(", "))));
+        }
+        return candidates.stream().findFirst().orElseThrow(this::none);
+    }
+
+    private BackupReader download(Snapshot snapshot, Optional<char[]> passphrase) throws IOException {
+        Path file = scratch.resolve(Snapshot.file(snapshot.item()));
+        try (InputStream in = restic.open(snapshot.id(), snapshot.item())) {
+            Files.copy(in, file);
+        }
+        return new BackupReader(file, passphrase);
+    }
+}

@@ -1,0 +1,52 @@
+package network.mycelium.backups;
+
+import java.io.IOException;
+import java.util.List;
+import network.mycelium.component.Director;
+import network.mycelium.component.Director.NodeReport;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
+
+/// The members, as backups know them. Thread-safe.
+record Nodes(NetworkIdentity identity, Director director, PeerId peer) {
+    private static final int ID_LENGTH = 10;
+
+    /// The end of a member's first peer ID, which neither a new key nor a new name changes.
+    static String id(Member member) {
+        String first = member.keys().toList().getLast().toString();
+        return first.substring(first.length() - ID_LENGTH);
+    }
+
+    /// For the names of items.
+    static String label(Member member) {
+        return member.name().replaceAll("[^A-Za-z0-9._-]", "_") + "-" + id(member);
+    }
+
+    Member self() throws IOException {
+        return identity.member(peer).orElseThrow(() -> new IOException("this node is not a member of its network"));
+    }
+
+    List<Member> members() {
+        return identity.members().stream().filter(one -> !one.revoked()).toList();
+    }
+
+    List<Member> others() {
+        return members().stream().filter(one -> !one.peer().equals(peer)).toList();
+    }
+
+    boolean isReachable(Member member) {
+        return director.nodes().stream()
+                .filter(NodeReport::alive)
+                .anyMatch(node -> node.peer().equals(member.peer().toString()));
+    }
+
+    /// One operator applies the retention and watches the other nodes: the reachable one with the lowest peer ID.
+    boolean isSupervisor() throws IOException {
+        return self().access() == Access.FULL
+                && others().stream()
+                        .noneMatch(one ->
+                                one.access() == Access.FULL && one.peer().compareTo(peer) < 0 && isReachable(one));
+    }
+}

@@ -1,0 +1,63 @@
+package network.mycelium.backups;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import network.mycelium.node.command.Json;
+import network.mycelium.node.command.JsonText;
+import network.mycelium.support.json.Fields;
+
+/// What an operator set for the network's backups. It is stored as a secret.
+///
+/// @param target with the password of the nodes
+/// @param every zero if no backups are scheduled
+/// @param offset of the runs from the multiples of `every` since 1970
+/// @param series identifies the network's backups; see [Catalog]
+/// @param since when it was set
+record Schedule(Target target, Duration every, Duration offset, Retention retention, String series, Instant since) {
+    boolean isOn() {
+        return !every.isZero();
+    }
+
+    /// When the backup after a complete one is due. A new schedule begins with one.
+    Instant due(Instant complete) {
+        if (complete.isBefore(since)) {
+            return since;
+        }
+        long late = Math.floorMod(complete.toEpochMilli() - offset.toMillis(), every.toMillis());
+        return complete.minusMillis(late).plus(every);
+    }
+
+    /// A backup has one period to finish.
+    boolean isOverdue(Instant complete, Instant now) {
+        return isOn() && now.isAfter(due(complete).plus(every));
+    }
+
+    Schedule off() {
+        return new Schedule(target, Duration.ZERO, offset, retention, series, since);
+    }
+
+    byte[] bytes() {
+        return Json.write(Map.of(
+                        "target", target.fields(),
+                        "everyMillis", every.toMillis(),
+                        "offsetMillis", offset.toMillis(),
+                        "keep", retention.toString(),
+                        "series", series,
+                        "since", since.toString()))
+                .getBytes(UTF_8);
+    }
+
+    static Schedule parse(byte[] bytes) {
+        Fields fields = Fields.lenient((Map<?, ?>) JsonText.parse(new String(bytes, UTF_8)));
+        return new Schedule(
+                Target.of(fields.object("target")),
+                Duration.ofMillis(fields.whole("everyMillis", 0, 0, Long.MAX_VALUE)),
+                Duration.ofMillis(fields.whole("offsetMillis", 0, 0, Long.MAX_VALUE)),
+                Retention.parse(fields.text("keep", "")),
+                fields.text("series", ""),
+                Instant.parse(fields.text("since", "")));
+    }
+}

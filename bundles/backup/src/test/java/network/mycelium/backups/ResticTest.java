@@ -1,0 +1,129 @@
+package network.mycelium.backups;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import network.mycelium.node.backup.BackupPart.Item;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// With the host's restic and a directory.
+@Tag("slow")
+class ResticTest {
+    @TempDir
+    Path temp;
+
+    private Target target;
+
+    @BeforeEach
+    void target() {
+        target = new Target(temp.resolve("repository").toString(), Map.of(), "the passphrase");
+    }
+
+    private Restic prepared() throws IOException {
+        assumeTrue(
+                Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.exists(Path.of(bin, "restic"))),
+                "restic is missing; scripts/test-needs installs it");
+        Restic restic = Restic.of(target, temp);
+        return restic.with(restic.prepare());
+    }
+
+    private static BackupRun run(Restic restic, int second) {
+        return new BackupRun(restic, "s", "n", "a node, named so", Instant.ofEpochSecond(second));
+    }
+
+    private static byte[] noise() {
+        byte[] bytes = new byte[3 << 20];
+        new Random(1).nextBytes(bytes);
+        return bytes;
+    }
+
+    private List<Path> files(String directory) throws IOException {
+        try (Stream<Path> all = Files.walk(temp.resolve("repository").resolve(directory))) {
+            return all.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    @Test
+    void a_missing_restic_is_named_with_its_remedy() {
+        var restic = new Restic(temp.resolve("restic").toString(), target, temp, InstantSource.system());
+
+        assertThatThrownBy(restic::prepare).hasMessageContaining("apt-get install restic");
+    }
+
+    @Test
+    void a_failed_item_does_not_count_and_a_damaged_one_is_not_read_to_an_end() throws Exception {
+        Restic restic = prepared();
+        var failing = new Item("c/failing", out -> {
+            out.write(noise(), 0, 1 << 20);
+            throw new IOException("the disk has failed");
+        });
+
+        var outcome = run(restic, 1).store(List.of(failing, new Item("c/v", out -> out.write(noise()))), List.of());
+
+        assertThat(outcome.failures()).isEqualTo(Map.of("c/failing", "the disk has failed"));
+        Restic byPassphrase = restic.with(target);
+        Map<String, Snapshot> newest = byPassphrase.catalog().newest();
+        assertThat(newest).containsOnlyKeys("c/v");
+        try (InputStream in = byPassphrase.open(newest.get("c/v").id(), "c/v")) {
+            assertThat(in).hasBinaryContent(noise());
+        }
+        for (Path pack : files("data")) {
+            byte[] bytes = Files.readAllBytes(pack);
+            bytes[bytes.length / 2] ^= (byte) (bytes.length > 1 << 20 ? 1 : 0);
+            Files.delete(pack);
+            Files.write(pack, bytes);
+        }
+        try (InputStream in = restic.open(newest.get("c/v").id(), "c/v")) {
+            assertThatThrownBy(in::readAllBytes).hasMessageStartingWith("restic: ");
+        }
+        assertThatThrownBy(restic.with(new Target(target.location(), Map.of(), "another"))::prepare)
+                .hasMessageContaining("another passphrase");
+    }
+
+    @Test
+    void the_lock_of_a_killed_restic_is_removed_once_it_is_old() throws Exception {
+        Restic restic = prepared();
+        run(restic, 1).store(List.of(), List.of());
+        run(restic, 2).store(List.of(), List.of());
+        var killed = new ProcessBuilder("restic", "backup", "--stdin", "--no-cache");
+        killed.environment()
+                .putAll(Map.of("RESTIC_REPOSITORY", target.location(), "RESTIC_PASSWORD", target.password()));
+        Process process = killed.start();
+        await().atMost(Duration.ofMinutes(2))
+                .ignoreExceptions()
+                .until(() -> files("locks").stream()
+                        .anyMatch(lock -> lock.getFileName().toString().length() == 64));
+        process.toHandle().destroyForcibly();
+        process.waitFor();
+        List<Snapshot> expired = restic.catalog().expired("s", Retention.parse("last=1"));
+
+        assertThat(restic.remove(expired))
+                .as("it could be that of a host with the same name")
+                .isFalse();
+        var later = new Restic(
+                "restic",
+                restic.target(),
+                restic.cache(),
+                InstantSource.offset(InstantSource.system(), Duration.ofHours(1)));
+        assertThat(later.remove(expired)).isTrue();
+
+        assertThat(files("locks")).isEmpty();
+        assertThat(restic.catalog().manifests()).extracting(Snapshot::time).containsExactly(Instant.ofEpochSecond(2));
+    }
+}

@@ -1,0 +1,203 @@
+package network.mycelium.itests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.regex.Pattern;
+import network.mycelium.testkit.NodeControl;
+import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
+import network.mycelium.testkit.hosts.ContainerNetwork;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Backups of a network to a directory: every kind of data, the failures, and the size of a second backup.
+@Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("recovery")
+class NetworkBackupIT {
+    private static final String SCHEDULE = "mycelium backup schedule repository --passphrase-file passphrase";
+    private static final String RESTORE = "mycelium restore --from repository --passphrase-file passphrase";
+    private static final String PASSPHRASE = "a long way to the cellar";
+    private static final String SLEEP = " --image busybox --command sleep --command 100000 --wait 300";
+
+    @TempDir
+    Path temp;
+
+    @BeforeEach
+    void passphrase() throws IOException {
+        HostShell.assumePrograms();
+        Files.writeString(temp.resolve("passphrase"), PASSPHRASE + "\n");
+    }
+
+    private HostShell shell(ContainerNetwork network, int node) {
+        return new HostShell(network.host(node), network.nodes.get(node).home, temp);
+    }
+
+    private static void deploy(ContainerNetwork network, String words) throws IOException {
+        network.deploy(words.split(" "));
+    }
+
+    private static String in(HostShell shell, String deployment, String script) throws IOException {
+        return NodeControl.send(shell.home(), "container", "exec", deployment, "--", "sh", "-ec", script)
+                .ok()
+                .out()
+                .strip();
+    }
+
+    @Test
+    void all_that_a_lost_member_had_comes_back_on_the_restored_node() throws Exception {
+        try (var network = new ContainerNetwork(temp, 2)) {
+            HostShell founder = shell(network, 0);
+            HostShell member = shell(network, 1);
+            NodeProcess operator = network.nodes.getFirst();
+            network.push("busybox");
+            network.push("guest");
+            TestNetwork.direct(operator, "spores");
+            TestNetwork.direct(operator, "ipfs");
+            founder.ok("echo hidden | mycelium container secret set token --file -");
+            network.network.publish(operator, "1.0.0");
+            founder.ok("mycelium node maintenance 30");
+            member.awaitAnswer("T", "network", "nodes");
+            deploy(network, "notes" + SLEEP + " --volume a:/a --volume b:/b:encrypted --secret token");
+            deploy(network, "shop --vm guest --memory 96 --disk 1G --wait 300");
+            assertThat(network.holders("notes")).containsExactly(1);
+            founder.ok("mycelium node maintenance off");
+            in(founder, "notes", "echo one >/a/file; echo two >/b/file");
+            new MachineConsole(operator, temp)
+                    .type(
+                            "shop",
+                            "echo three | dd of=/dev/vda bs=4096 seek=3000 conv=sync,fsync && echo flu''shed",
+                            "flushed");
+            TestNetwork.awaitActive(network.nodes.get(1), "ipfs");
+            founder.ok("mycelium spore put answer 42");
+            member.ok("echo four >four; mycelium ipfs add four; echo five | mycelium ipfs files write /five --create");
+            String cid = Pattern.compile("baf\\w+|Qm\\w+")
+                    .matcher(member.ok("mycelium ipfs add four"))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group();
+            founder.ok("mycelium component load jobs; echo six >six; mycelium lineage commit draft six");
+
+            assertThat(member.refused(SCHEDULE)).contains("Only an operator");
+            founder.ok(SCHEDULE);
+            founder.awaitAnswer("node/home/founder", "backup", "list");
+            founder.awaitAnswer("containers/disk/shop", "backup", "list");
+            assertThat(founder.send("backup", "list")).doesNotContain("without");
+            failures_fail_health_until_they_end(member);
+            a_volume_is_restored_beside_the_live_one(founder, member);
+            assertThat(founder.refused("grep -rlF '%s' node0 node1 -D skip".formatted(PASSPHRASE)))
+                    .isEmpty();
+
+            network.cutPower(0);
+            a_network_that_lives_is_not_rebuilt(network, member);
+            network.cutPower(1);
+            var restored = new HostShell(network.laboratory.add(), temp.resolve("restored"), temp);
+            restored.ok(RESTORE);
+
+            restored.awaitAnswer(
+                    "one\ntwo\nhidden",
+                    "container",
+                    "exec",
+                    "notes",
+                    "--",
+                    "cat",
+                    "/a/file",
+                    "/b/file",
+                    "/run/secrets/token");
+            assertThat(restored.ok("mycelium spore get answer")).contains("42");
+            assertThat(restored.ok("mycelium ipfs cat " + cid + "; mycelium ipfs files read /five"))
+                    .isEqualTo("four\nfive");
+            assertThat(restored.ok("mycelium ipfs pin ls")).contains(cid);
+            assertThat(restored.ok("mycelium lineage restore draft draft >/dev/null; cat draft"))
+                    .isEqualTo("six");
+            restored.ok("mycelium component load weather");
+            restored.awaitAnswer("running", "vm", "list");
+            assertThat(
+                            restored.ok(
+                                    "mycelium vm export shop disk >/dev/null; dd if=disk bs=4096 skip=3000 count=1 status=none | head -1"))
+                    .isEqualTo("three");
+        }
+    }
+
+    private void failures_fail_health_until_they_end(HostShell member) throws Exception {
+        Files.move(temp.resolve("repository"), temp.resolve("unplugged"));
+        assertThat(member.refused("mycelium backup run")).contains("restic: ");
+        assertThat(member.refused("mycelium node health")).containsPattern("the backup of .* failed: restic: ");
+        Files.move(temp.resolve("unplugged"), temp.resolve("repository"));
+        await().atMost(Duration.ofMinutes(5))
+                .pollInterval(Duration.ofSeconds(2))
+                .until(() -> !member.send("node", "health").contains("the backup of"));
+    }
+
+    private void a_volume_is_restored_beside_the_live_one(HostShell founder, HostShell member) throws Exception {
+        in(founder, "notes", "echo mistake >/a/file");
+        String retained = member.ok("mycelium backup restore notes_a").replaceAll("(?s).*?(notes_a-\\d+-\\d+).*", "$1");
+        assertThat(member.ok("mycelium volume export %s a.tar >/dev/null; tar -xOf a.tar ./file".formatted(retained)))
+                .isEqualTo("one");
+        assertThat(in(founder, "notes", "cat /a/file")).isEqualTo("mistake");
+    }
+
+    /// The restored node gets the lost operator's address, where the member looks for it.
+    private void a_network_that_lives_is_not_rebuilt(ContainerNetwork network, HostShell member) throws Exception {
+        network.host(0).connect(true);
+        var rash = new HostShell(network.host(0), temp.resolve("rash"), temp);
+        assertThat(rash.refused(RESTORE)).contains("The network is not lost", "node1");
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> !Files.exists(rash.home().resolve("state/restoring")));
+        assertThat(in(rash, "notes", "cat /a/file")).isEqualTo("mistake");
+        network.cutPower(0);
+    }
+
+    @Test
+    void the_second_backup_of_a_gigabyte_with_ten_megabytes_changed_sends_less_than_thirty() throws Exception {
+        try (var network = new ContainerNetwork(temp, 1)) {
+            HostShell node = shell(network, 0);
+            network.push("busybox");
+            deploy(network, "local" + SLEEP + " --volume data:/data");
+            deploy(network, "mirrored" + SLEEP + " --volume data:/data:replicated,size=2G");
+            List<String> both = List.of("local", "mirrored");
+            for (String name : both) {
+                in(node, name, "dd if=/dev/urandom of=/data/file bs=1M count=1024 conv=fsync 2>/dev/null");
+            }
+            node.ok(SCHEDULE);
+            node.ok("mycelium backup run");
+
+            for (String name : both) {
+                long before = stored(node);
+                in(
+                        node,
+                        name,
+                        "dd if=/dev/urandom of=/data/file bs=1M seek=500 count=10 conv=notrunc,fsync 2>/dev/null");
+                var backup = new FutureTask<>(() -> node.ok("mycelium backup run"));
+                Thread.ofPlatform().start(backup);
+                long longest = 0;
+                int writes = 0;
+                for (; !backup.isDone(); writes++) {
+                    long began = System.nanoTime();
+                    in(node, name, "date >/data/alive; sync /data/alive");
+                    longest = Math.max(longest, System.nanoTime() - began);
+                }
+                backup.get();
+                long sent = stored(node) - before;
+                System.out.printf(
+                        "%s: %.1f MB sent; %d synced writes meanwhile, the longest %d ms%n",
+                        name, sent / 1e6, writes, longest / 1_000_000);
+                assertThat(sent).isBetween(10_000_000L, 30_000_000L);
+            }
+        }
+    }
+
+    private static long stored(HostShell node) throws Exception {
+        return Long.parseLong(node.ok("du -sb repository | cut -f1"));
+    }
+}
