@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
@@ -71,11 +72,17 @@ final class ReplicaLayouts {
     }
 
     /// The nodes with the data of its Compose project, or of its namespace's other shared volumes. A deployment that
-    /// mounts two of these can run only if they are on one node. Each Kubernetes claim has its own node.
+    /// mounts two of these can run only if they are on one node. A Kubernetes workload names the claims
+    /// that count.
     static Stream<String> neighbours(Document document, Collection<Directive> deployed) {
         Deployment deployment = document.deployment();
         boolean isOfProject = deployment.labels().containsKey(Deployment.PROJECT_LABEL);
-        if (document.fields().containsKey(KUBERNETES)
+        Optional<List<?>> tied = document.fields().get(KUBERNETES) instanceof Map<?, ?> owner
+                ? Optional.of(owner.get("tied") instanceof List<?> sources ? sources : List.of())
+                : Optional.empty();
+        Predicate<Volume> counts = volume -> volume.shared()
+                && tied.map(sources -> sources.contains(volume.source())).orElse(true);
+        if (tied.filter(List::isEmpty).isPresent()
                 || !(deployment.hasSharedVolume() || (isOfProject && deployment.writesHostPath()))) {
             return Stream.empty();
         }
@@ -84,7 +91,7 @@ final class ReplicaLayouts {
                 .filter(one -> {
                     Deployment other = DeploymentDirectives.document(one).deployment();
                     return other.namespace().equals(deployment.namespace())
-                            && (other.hasSharedVolume() || (isOfProject && other.writesHostPath()));
+                            && (other.volumes().stream().anyMatch(counts) || (isOfProject && other.writesHostPath()));
                 })
                 .map(one -> one.state().homes().getFirst().peer())
                 .distinct();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// What the directive of a deployment says about its host paths.
+/// What the directive of a deployment says about its host paths and shared volumes.
 class HostPathDirectivesTest {
     private static final String PROJECT = "'labels': {'com.docker.compose.project': 'shop'},";
 
@@ -81,5 +81,23 @@ class HostPathDirectivesTest {
                 .extracting(Directive.Preference::members)
                 .containsExactly("oak");
         assertThat(directive("web", "", "'/srv/www'").prefer()).isEmpty();
+    }
+
+    private Directive claiming(String name, String tied) {
+        String json =
+                "{'name': '%s', 'image': 'a', 'x-kubernetes': {%s}, 'volumes': [{'source': '%1$s', 'target': '/d', 'shared': true}]}"
+                        .formatted(name, tied);
+        return directing.directive(directing.changed(Document.fieldsOf(json.replace('\'', '"')), true));
+    }
+
+    @Test
+    void a_claim_prefers_the_node_of_another_only_if_a_pod_mounts_both() {
+        Directive first = claiming("first", "");
+        directives.add(first.with(first.state().with(List.of(new Home(0, "oak", 0, Start.NEW)))));
+        assertThat(claiming("second", "").prefer()).isEmpty();
+        assertThat(claiming("second", "'tied': ['third']").prefer()).isEmpty();
+        assertThat(claiming("second", "'tied': ['first']").prefer())
+                .extracting(Directive.Preference::members)
+                .containsExactly("oak");
     }
 }

@@ -386,4 +386,29 @@ class WorkloadStatusTest {
                 .extracting(volume -> volume.get("pin"))
                 .containsExactly(false, null);
     }
+
+    @Test
+    void a_pod_with_two_claims_ties_them_for_the_workloads_that_mount_one() {
+        for (String name : List.of("a", "b", "c")) {
+            cluster.apply("""
+                    kind: PersistentVolumeClaim
+                    metadata: {name: %s}
+                    spec: {volumeName: %1$s, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+                    """.formatted(name));
+            String volumes = "volumes: [{name: data, persistentVolumeClaim: {claimName: %s}}]".formatted(name);
+            cluster.apply(workload("Deployment", name, "", volumes, MOUNT));
+        }
+        cluster.apply(workload(
+                "Deployment",
+                "both",
+                "",
+                "volumes: [{name: data, persistentVolumeClaim: {claimName: a}}, {name: more, persistentVolumeClaim: {claimName: b}}]",
+                MOUNT));
+        cluster.settle();
+
+        assertThat(cluster.signed(Kind.DEPLOYMENT, "b").texts("x-kubernetes", "tied"))
+                .containsExactly("a");
+        assertThat(cluster.signed(Kind.DEPLOYMENT, "c").texts("x-kubernetes", "tied"))
+                .isEmpty();
+    }
 }

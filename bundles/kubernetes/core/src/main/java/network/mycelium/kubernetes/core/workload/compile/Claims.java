@@ -3,12 +3,16 @@ package network.mycelium.kubernetes.core.workload.compile;
 import static network.mycelium.kubernetes.core.object.JsonObject.object;
 
 import java.math.BigDecimal;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
+import network.mycelium.kubernetes.core.object.ObjectKey;
 import network.mycelium.kubernetes.core.store.ObjectView;
 import network.mycelium.kubernetes.core.workload.Annotations;
 import network.mycelium.kubernetes.core.workload.NativeNames;
@@ -29,6 +33,7 @@ public final class Claims {
     private static final BigDecimal MIB = BigDecimal.valueOf(1 << 20);
     private static final int LONGEST_START = 30;
     private static final int SUFFIX = 6;
+    private static final int MOST_TIED = 32;
 
     private Claims() {}
 
@@ -72,6 +77,37 @@ public final class Claims {
         return workload.pod().children("volumes").stream()
                 .map(volume -> volume.text("persistentVolumeClaim", "claimName"))
                 .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /// The sources of the other claims that have to be on the node of a workload's, because further pods mount them
+    /// together.
+    static List<String> tiedTo(Compilation compilation) {
+        List<String> own = mountedBy(compilation.workload());
+        if (own.isEmpty()) {
+            return List.of();
+        }
+        List<List<String>> mounts = Workload.all(
+                        compilation.view(), compilation.workload().key().namespace())
+                .stream()
+                .map(Claims::mountedBy)
+                .toList();
+        Set<String> tied = new TreeSet<>(own);
+        for (int before = 0; before < tied.size(); ) {
+            before = tied.size();
+            mounts.stream().filter(names -> !Collections.disjoint(names, tied)).forEach(tied::addAll);
+        }
+        return tied.stream()
+                .filter(name -> !own.contains(name))
+                .flatMap(name -> compilation
+                        .view()
+                        .get(new ObjectKey(
+                                Kind.PERSISTENT_VOLUME_CLAIM,
+                                compilation.workload().key().namespace(),
+                                name))
+                        .stream())
+                .map(Claims::source)
+                .limit(MOST_TIED)
                 .toList();
     }
 

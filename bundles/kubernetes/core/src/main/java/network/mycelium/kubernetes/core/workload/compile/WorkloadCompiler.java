@@ -61,7 +61,9 @@ final class WorkloadCompiler {
             // The pods of the signed template keep running, so their labels decide who may connect.
             fields.put("access", rules.access(compilation.signed().pairs("labels")));
         }
-        JsonObject owner = object("template", compilation.hash(), "claims", volumes.templateSources());
+        List<String> tied = Claims.tiedTo(compilation);
+        JsonObject owner = object("template", compilation.hash(), "claims", volumes.templateSources())
+                .with("tied", tied.isEmpty() ? null : tied);
         return CompiledObject.of(workload.object(), JsonObject.from(fields), owner, compilation.values(), findings);
     }
 
