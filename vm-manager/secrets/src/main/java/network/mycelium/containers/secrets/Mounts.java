@@ -1,7 +1,9 @@
 package network.mycelium.containers.secrets;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -17,8 +19,12 @@ public final class Mounts {
 
     /// Whether a directory is a mount point.
     public static boolean isPoint(Path folder) throws IOException {
-        return Files.exists(folder)
-                && !device(folder).equals(device(folder.toAbsolutePath().getParent()));
+        try {
+            return Files.exists(folder)
+                    && !device(folder).equals(device(folder.toAbsolutePath().getParent()));
+        } catch (NoSuchFileException _) {
+            return false;
+        }
     }
 
     /// Unmounts a file system, and waits for one that is busy, longer on a slow host. A process that is exiting still
@@ -39,6 +45,23 @@ public final class Mounts {
                 pause(polling.interval(), point);
             }
         });
+        release(point);
+    }
+
+    /// Removes what other mount namespaces still have at a former mount point. Each container's supervisor copies the
+    /// node's mounts, and sees no unmount unless they are shared. Its copy would keep the file system in use.
+    public static void release(Path point) throws IOException {
+        if (!Files.isDirectory(point) || isPoint(point)) {
+            return;
+        }
+        try {
+            // The kernel detaches all mounts from a directory that is removed.
+            Files.delete(point);
+            Files.createDirectories(point);
+        } catch (DirectoryNotEmptyException e) {
+            System.getLogger(Mounts.class.getName())
+                    .log(System.Logger.Level.WARNING, "The mount point {0} is not empty", point);
+        }
     }
 
     private static void pause(Duration interval, Path point) throws IOException {

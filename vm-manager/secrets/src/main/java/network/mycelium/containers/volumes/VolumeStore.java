@@ -309,6 +309,7 @@ public final class VolumeStore {
             Tool.run(List.of("losetup", "--set-capacity", device));
             Tool.run(List.of("resize2fs", device));
         } else {
+            Mounts.release(mounted);
             // Exit code 1 means that e2fsck has repaired something, as after a power cut.
             Tool.run(List.of("sh", "-c", "e2fsck -f -p \"$1\" || [ $? = 1 ]", "sh", image.toString()));
             Tool.run(List.of("resize2fs", image.toString()));

@@ -227,4 +227,25 @@ class VolumeStoreTest {
         assertThat(data.resolve("file")).hasSize(4 << 20);
         assertThat(Files.getFileStore(data).getTotalSpace()).isGreaterThan(2 * BYTES);
     }
+
+    @Test
+    void a_closed_volume_ends_also_in_the_mount_namespace_of_another_container() throws Exception {
+        Files.writeString(store.open("db_data", PLAIN).resolve("file"), "kept");
+        Process supervisor = new ProcessBuilder(
+                        "unshare", "--mount", "--propagation", "private", "sh", "-c", "echo; exec cat")
+                .start();
+        try {
+            assertThat(supervisor.getInputStream().read()).isEqualTo('\n');
+            store.close("db_data");
+            assertThat(Path.of("/proc/%d/mountinfo".formatted(supervisor.pid())))
+                    .content()
+                    .doesNotContain(temp.toString());
+
+            Path data = store.open("db_data", PLAIN, 4 * BYTES);
+            assertThat(data.resolve("file")).hasContent("kept");
+            assertThat(Files.getFileStore(data).getTotalSpace()).isGreaterThan(2 * BYTES);
+        } finally {
+            supervisor.destroyForcibly().waitFor();
+        }
+    }
 }
