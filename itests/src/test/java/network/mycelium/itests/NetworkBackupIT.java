@@ -90,8 +90,8 @@ class NetworkBackupIT {
 
             assertThat(member.refused(SCHEDULE)).contains("Only an operator");
             founder.ok(SCHEDULE);
-            founder.awaitAnswer("node/home/founder", "backup", "list");
-            founder.awaitAnswer("containers/disk/shop", "backup", "list");
+            founder.awaitAnswer("node/home/founder", "backup", "list", "--json");
+            founder.awaitAnswer("containers/disk/shop", "backup", "list", "--json");
             assertThat(founder.send("backup", "list")).doesNotContain("without");
             failures_fail_health_until_they_end(member);
             a_volume_is_restored_beside_the_live_one(founder, member);

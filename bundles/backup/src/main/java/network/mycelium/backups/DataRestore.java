@@ -39,10 +39,9 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
     /// @return why items are still missing, by their names
     /// @throws IOException if workloads still wait
     Map<String, String> proceed() throws IOException, InterruptedException {
-        RestorePlan plan = RestorePlan.read(home);
-        if (!plan.begun() && !begin(plan)) {
-            return Map.of();
-        }
+        RestorePlan stored = RestorePlan.read(home);
+        RestorePlan plan = stored.begun() ? stored : begin(stored);
+        plan.write(home);
         Restic restic = Restic.of(plan.target(), home);
         Map<String, List<Pending>> left = plan.items().stream()
                 .collect(Collectors.groupingBy(Pending::component, TreeMap::new, Collectors.toList()));
@@ -111,14 +110,16 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
                 .collect(Collectors.toSet());
     }
 
-    /// @return false if the network still exists. Its data is newer, so the node has merely rejoined it
-    private boolean begin(RestorePlan plan) throws IOException {
+    /// If the network still exists, its data is newer. The node then takes only the items that were its own, such as
+    /// its pins, which its next backup would otherwise lack.
+    private RestorePlan begin(RestorePlan plan) throws IOException {
         List<Member> others = nodes.others();
         if (others.stream().anyMatch(nodes::isReachable)) {
-            LOG.log(Level.WARNING, "Members of the network are reachable, so no data is restored from the backup");
-            AtomicFiles.delete(home.resolve(BackupPart.RESTORING));
-            AtomicFiles.delete(home.resolve(RestorePlan.FILE));
-            return false;
+            LOG.log(Level.WARNING, "Members of the network are reachable, so only this node's own data is restored");
+            String own = "/" + Nodes.label(nodes.self());
+            return plan.begunWith(plan.items().stream()
+                    .filter(one -> one.item().endsWith(own))
+                    .toList());
         }
         if (!others.isEmpty()) {
             throw new IOException("the lost nodes are still members; `network rebuild --all` removes them");
@@ -131,7 +132,6 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
         if (!schedules.get().series().equals(plan.series())) {
             throw new IOException("the new backup series needs more signatures; see `network proposals`");
         }
-        plan.begunWith(plan.items()).write(home);
-        return true;
+        return plan.begunWith(plan.items());
     }
 }

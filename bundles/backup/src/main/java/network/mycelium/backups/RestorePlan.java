@@ -20,7 +20,7 @@ import network.mycelium.support.json.Fields;
 ///
 /// @param target with the password of the nodes
 /// @param series the new one
-/// @param begun whether the lost members were removed, so that any member is a new one
+/// @param begun whether it was decided what to restore, so that members that appear later change nothing
 record RestorePlan(Target target, String series, boolean begun, List<Pending> items) {
     static final String FILE = "state/backup/restore";
 

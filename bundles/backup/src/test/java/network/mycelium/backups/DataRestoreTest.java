@@ -161,13 +161,17 @@ class DataRestoreTest {
     }
 
     @Test
-    void nothing_is_restored_into_a_network_that_lives() throws Exception {
+    void only_the_nodes_own_items_are_restored_into_a_network_that_lives() throws Exception {
+        String images = "images/" + Nodes.label(SELF);
+        List<Pending> items = new ArrayList<>(RestorePlan.read(home).items());
+        items.add(new Pending("containers/" + images, "id", Instant.EPOCH, true));
+        new RestorePlan(TARGET, "s.t", false, items).write(home);
         members.add(OTHER);
         reachable.add(OTHER);
 
         restore.proceed();
 
-        assertThat(restored).isEmpty();
+        assertThat(restored).containsExactly(images);
         assertThat(restore.isHolding() || restore.isPending()).isFalse();
         assertThat(Schedule.parse(schedule).series()).isEqualTo("s");
     }

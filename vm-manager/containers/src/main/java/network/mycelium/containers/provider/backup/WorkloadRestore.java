@@ -116,7 +116,7 @@ record WorkloadRestore(
             Local first = Collections.max(
                     rivals,
                     Comparator.<Local, Boolean>comparing(one -> one.item.current())
-                            .thenComparing(one -> -one.name.replica())
+                            .thenComparingInt(one -> -one.name.replica())
                             .thenComparing(one -> one.item.time()));
             int replica = first.users.stream()
                     .flatMap(user -> owners.ownReplica(user).stream())
