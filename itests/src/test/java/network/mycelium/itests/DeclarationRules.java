@@ -19,7 +19,7 @@ import network.mycelium.node.command.UsageException;
 final class DeclarationRules {
     /// Add a verb here when a summary needs it.
     private static final Set<String> VERBS = Set.of("""
-            acknowledge add admit allow apply assign attach become block cast change check choose close co-sign
+            acknowledge add admit allow apply assign attach back become block cast change check choose close co-sign
             collect compact compare confirm connect convert copy create define delete download drain end enlarge
             evaluate extend forecast free hold import join keep leave lift list live-migrate load look make manage
             mark measure move offer pause print propose publish read readmit record recover release remove rename

@@ -6,7 +6,7 @@ package network.mycelium.containers.core;
 /// @param minCopies with fewer in-sync copies, synced writes wait
 public record Mirroring(int sizeGiB, int copies, int minCopies) {
     public static final Mirroring DEFAULT = new Mirroring(10, 0, 1);
-    /// The stamps of a copy then take 8 MiB of memory.
+    /// The stamps and checksums of a copy then take 16 MiB of memory.
     public static final int MAX_GIB = 1024;
 
     public static final int MAX_COPIES = 5;
