@@ -46,6 +46,7 @@ public final class NodeNetwork implements AutoCloseable {
     private volatile NetworkSettings settings;
     private String redirection = "";
     private int last = 1;
+    private boolean removed;
 
     /// Makes it, or takes over what is there.
     ///
@@ -127,6 +128,17 @@ public final class NodeNetwork implements AutoCloseable {
 
     private synchronized void rule() throws IOException {
         tools.nft(rules.none() + rules.all(range, settings) + redirection + known());
+    }
+
+    /// Loads the rules again if one of their tables is gone.
+    ///
+    /// @return whether that was necessary
+    public synchronized boolean restoreRules() throws IOException {
+        if (removed || rules.areAmong(tools.run("", List.of("nft", "list", "tables")))) {
+            return false;
+        }
+        rule();
+        return true;
     }
 
     /// Where the proxy receives the traffic of undeclared ports.
@@ -290,6 +302,9 @@ public final class NodeNetwork implements AutoCloseable {
 
     /// In few steps, however many containers there are: a node that ends has little time.
     private void remove() {
+        synchronized (this) {
+            removed = true;
+        }
         quietly(() -> tools.nft(rules.none()));
         List<String> places = new ArrayList<>();
         synchronized (this) {

@@ -2,6 +2,7 @@ package network.mycelium.containers.network.bridge;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /// The rules of a node's network, for `nft`.
 ///
@@ -109,6 +110,11 @@ record Rules(String name, String cables, String machines) {
                   }
                 }
                 """.formatted(bridge.getHostAddress(), own.getHostAddress());
+    }
+
+    /// @param tables the output of `nft list tables`
+    boolean areAmong(String tables) {
+        return tables.lines().toList().containsAll(List.of("table inet " + name, "table bridge " + name));
     }
 
     /// Takes them away, whether they are there or not.

@@ -80,6 +80,27 @@ class NodeNetworkTest {
         assertThat(state()).isEqualTo(before);
     }
 
+    @Test
+    void rules_that_the_host_removed_are_restored_until_the_network_is_closed() throws Exception {
+        String bridge = new Names("one").bridge();
+        var network = new NodeNetwork(NetworkSettings.of("one"), tools);
+        try (network) {
+            network.attach("web-1");
+            String whole = rules();
+            assertThat(network.restoreRules()).isFalse();
+
+            for (String removal :
+                    List.of("flush ruleset", "delete table inet " + bridge, "delete table bridge " + bridge)) {
+                tools.nft(removal + "\n");
+
+                assertThat(network.restoreRules()).as(removal).isTrue();
+                assertThat(rules()).isEqualTo(whole);
+            }
+        }
+        assertThat(network.restoreRules()).isFalse();
+        assertThat(rules()).isEmpty();
+    }
+
     private static boolean reaches(Attachment from, String address) {
         return refuses(from, address, "20");
     }
