@@ -164,12 +164,11 @@ final class Operations {
         };
     }
 
-    /// The component is still directed, so the node has to load it again.
     Ending unloadComponent(Event event) throws IOException {
         String component = event.choose(workloads.components);
         report.note("unloads " + component);
         cluster.operate(event.host(), "component", "unload", component, "--force");
-        return Ending.NONE;
+        return () -> cluster.operate(event.host(), "component", "load", component);
     }
 
     /// Updates all nodes at once.

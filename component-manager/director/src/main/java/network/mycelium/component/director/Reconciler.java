@@ -177,7 +177,7 @@ final class Reconciler {
                         || nanos.getAsLong() - failure.againAtNanos < 0 && failure.indexes.equals(indexes.get()))) {
             return;
         }
-        if (wasTakenBack(wanted)) {
+        if (wasTakenBack(wanted) || wasUnloaded(wanted)) {
             return;
         }
         try {
@@ -233,6 +233,22 @@ final class Reconciler {
         failures.put(wanted.component(), new Failure(wanted, problem, 0, BACKOFF.max(), indexes.get(), true));
         LOG.log(Level.WARNING, "{0}: {1}", wanted.spec(), problem);
         listener.failed(wanted, shortened(problem));
+        return true;
+    }
+
+    /// A forced unload overrides the lease, and is respected. Reports then have to name it.
+    private boolean wasUnloaded(Assignment wanted) {
+        Held held = leases.get(wanted.component());
+        if (held == null
+                || !held.wanted.equals(wanted)
+                || !wanted.equals(reached.get(wanted.component()))
+                || !loaded(wanted.component()).isEmpty()) {
+            return false;
+        }
+        String problem = "it was unloaded here; `component load %s` loads it again".formatted(wanted.component());
+        failures.put(
+                wanted.component(),
+                new Failure(wanted, problem, nanos.getAsLong(), Duration.ZERO, indexes.get(), false));
         return true;
     }
 

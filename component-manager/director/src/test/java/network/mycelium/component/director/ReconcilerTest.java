@@ -72,6 +72,24 @@ class ReconcilerTest {
     }
 
     @Test
+    void what_was_unloaded_by_force_is_reported_until_it_is_loaded_again() {
+        manager.offer("weather", "1.0.0");
+        reconcile(run("weather", ""));
+        var holders = manager.loaded.remove("weather 1.0.0");
+
+        reconcile(run("weather", ""));
+
+        assertThat(loaded()).isEmpty();
+        assertThat(reconciler.running())
+                .singleElement()
+                .satisfies(r -> assertThat(r.problem()).contains("unloaded here", "component load weather"));
+
+        manager.loaded.put("weather 1.0.0", holders);
+        reconcile(run("weather", ""));
+        assertThat(reconciler.running()).containsExactly(Members.runs("weather", "1.0.0"));
+    }
+
+    @Test
     void what_runs_stays_until_its_replacement_runs() {
         manager.offer("weather", "1.0.0");
         reconcile(run("weather", "1.0.0"));
