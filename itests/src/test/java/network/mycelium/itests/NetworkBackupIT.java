@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 2400, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("recovery")
 class NetworkBackupIT {
-    private static final String SCHEDULE = "mycelium backup schedule repository --passphrase-file passphrase";
+    private static final String SCHEDULE = "mycelium backup schedule repository --passphrase-file passphrase --create";
     private static final String RESTORE = "mycelium restore --from repository --passphrase-file passphrase";
     private static final String PASSPHRASE = "a long way to the cellar";
     private static final String SLEEP = " --image busybox --command sleep --command 100000 --wait 300";

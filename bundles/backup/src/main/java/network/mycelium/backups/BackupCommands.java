@@ -99,6 +99,9 @@ public final class BackupCommands implements CommandGroup {
                                         "--keep RULE=N,...",
                                         ValueType.parsedBy(Retention::parse).orElse("last=3,daily=7,weekly=4"),
                                         "How many backups to keep, by the rules last, daily, weekly and monthly")
+                                .option(
+                                        "--create",
+                                        "Create a repository on this node's disk, or in place of a missing one")
                                 .usesKey()
                                 .example("s3:https://s3.example.org/home --passphrase-file pass.txt --env-file s3.env")
                                 .runs(this::schedule),
@@ -178,11 +181,10 @@ public final class BackupCommands implements CommandGroup {
     private String schedule(Arguments a) throws IOException, Director.RefusedException {
         NodeBackups node = operator();
         Target target = target(a);
-        if (target.location().startsWith("/") && Path.of(target.location()).startsWith(home)) {
-            throw new UsageException("%s is in the node home, and would be lost with it.".formatted(target));
-        }
+        Restic restic = Restic.of(target, home);
+        String notes = new TargetCheck(restic, home, node.schedules().find()).confirm(a.has("--create"));
         var schedule = new Schedule(
-                Restic.of(target, home).prepare(),
+                restic.prepare(),
                 a.duration("--every"),
                 a.get(AT, Duration.class),
                 a.get("--keep", Retention.class),
@@ -205,10 +207,11 @@ public final class BackupCommands implements CommandGroup {
                             List.of()),
                     true);
         }
-        return waits()
-                ? "Proposed. Other operators sign the proposals that `network proposals` lists."
-                : "Each node backs up to %s every %s, beginning now.%nKeep the passphrase outside the network: a restore requires it."
-                        .formatted(target, a.option("--every", "1d"));
+        return notes
+                + (waits()
+                        ? "Proposed. Other operators sign the proposals that `network proposals` lists."
+                        : "Each node backs up to %s every %s, beginning now.%nKeep the passphrase outside the network: a restore requires it."
+                                .formatted(target, a.option("--every", "1d")));
     }
 
     private boolean waits() {
@@ -267,10 +270,15 @@ public final class BackupCommands implements CommandGroup {
                 ? List.of(name)
                 : newest.keySet().stream().filter(item -> isNamed(item, name)).toList();
         if (found.size() != 1) {
+            List<String> near = found.isEmpty()
+                    ? newest.keySet().stream()
+                            .filter(item -> item.contains(name))
+                            .toList()
+                    : found;
             throw new IllegalArgumentException(
-                    found.isEmpty()
+                    near.isEmpty()
                             ? "No backup has %s. See `backup list`.".formatted(name)
-                            : "Name one of these items: %s.".formatted(String.join(", ", found)));
+                            : "Name one of these items: %s.".formatted(String.join(", ", near)));
         }
         var item = RestorePlan.Pending.of(newest.get(found.getFirst()), true);
         BackupPart part = node().part(item.component())

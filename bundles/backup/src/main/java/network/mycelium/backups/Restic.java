@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -73,20 +74,33 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
 
     /// @throws IOException unless restic opens the repository
     void check() throws IOException {
+        if (target.directory()
+                .filter(one -> Files.notExists(one.resolve("config")))
+                .isPresent()) {
+            throw new IOException("%s has no repository. Mount the target there on this node.".formatted(target));
+        }
         query("cat", "config", NO_LOCK);
+    }
+
+    /// False also if the target is unreachable, which restic does not tell apart.
+    boolean exists() throws IOException {
+        query("version");
+        try {
+            check();
+            return true;
+        } catch (IOException e) {
+            if (says(e, "wrong password")) {
+                throw new IOException("%s has a restic repository with another passphrase.".formatted(target), e);
+            }
+            return false;
+        }
     }
 
     /// Creates the repository if there is none, and lets the nodes' password open it too.
     ///
     /// @return the target with that password
     Target prepare() throws IOException {
-        query("version");
-        try {
-            check();
-        } catch (IOException e) {
-            if (says(e, "wrong password")) {
-                throw new IOException("%s has a restic repository with another passphrase.".formatted(target), e);
-            }
+        if (!exists()) {
             run("", List.of("init"));
         }
         Target forNodes = target.forNodes();

@@ -2,10 +2,12 @@ package network.mycelium.backups;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +38,10 @@ record Target(String location, Map<String, String> environment, String password)
                 continue;
             }
             Matcher line = LINE.matcher(lines.get(i));
+            if (line.matches() && line.group(1).matches("RESTIC_(REPOSITORY|PASSWORD)\\w*")) {
+                throw new UsageException("Remove %s from --env-file: TARGET and --passphrase-file take its place."
+                        .formatted(line.group(1)));
+            }
             if (!line.matches() || !VARIABLE.matcher(line.group(1)).matches()) {
                 throw new UsageException(
                         ("Invalid line %d of --env-file: expected NAME=VALUE with a variable of a restic backend,"
@@ -46,6 +52,11 @@ record Target(String location, Map<String, String> environment, String password)
             variables.put(line.group(1), quoted == null ? line.group(4) : quoted);
         }
         return variables;
+    }
+
+    /// Empty unless the repository is in this host's file system.
+    Optional<Path> directory() {
+        return Optional.of(location).filter(one -> one.startsWith("/")).map(Path::of);
     }
 
     /// With the password that the nodes use. It does not reveal the passphrase, which encrypts the operators' homes.

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import network.mycelium.node.backup.BackupPart.Item;
@@ -57,6 +58,26 @@ class ResticTest {
         try (Stream<Path> all = Files.walk(temp.resolve("repository").resolve(directory))) {
             return all.filter(Files::isRegularFile).toList();
         }
+    }
+
+    @Test
+    void a_repository_is_created_beside_the_home_or_in_place_of_a_missing_one_only_on_request() throws Exception {
+        Restic restic = prepared();
+        Path home = Files.createDirectory(temp.resolve("home"));
+        var schedule =
+                new Schedule(target, Duration.ofDays(1), Duration.ZERO, Retention.parse("last=1"), "s", Instant.EPOCH);
+        assertThat(new TargetCheck(restic, home, Optional.of(schedule)).confirm(false))
+                .contains("same file system");
+
+        Files.move(temp.resolve("repository"), temp.resolve("unmounted"));
+        assertThatThrownBy(restic::check).hasMessageContaining("Mount the target");
+        assertThatThrownBy(() -> new TargetCheck(restic, home, Optional.of(schedule)).confirm(false))
+                .hasMessageContaining("is missing or unreachable");
+        var first = new TargetCheck(restic, home, Optional.empty());
+        assertThatThrownBy(() -> first.confirm(false)).hasMessageContaining("same file system");
+        assertThat(first.confirm(true)).startsWith("Created a repository");
+        assertThat(new TargetCheck(restic, Path.of("/proc"), Optional.empty()).confirm(false))
+                .startsWith("Created a repository");
     }
 
     @Test
