@@ -28,13 +28,32 @@ record CopyScrub(String name, CopyStore.Lease lease, CopyQueries queries, List<S
     /// An extent without a checksum gets that of the majority, because its data may be damaged already.
     ///
     /// @param count at most [CopyResponder#MAX_CHECKSUMS]
-    Found verify(int first, int count) throws IOException {
+    Found verify(int first, int count) {
+        return verify(first, count, true);
+    }
+
+    /// Gives a checksum to each extent that has none, so that all can be verified.
+    void complete() throws InterruptedIOException {
+        int extents = lease.file.extents();
+        for (int first = 0; first < extents; first += CopyResponder.MAX_CHECKSUMS) {
+            throwIfInterrupted();
+            verify(first, Math.min(CopyResponder.MAX_CHECKSUMS, extents - first), false);
+        }
+    }
+
+    private void throwIfInterrupted() throws InterruptedIOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("Interrupted while %s was verified".formatted(name));
+        }
+    }
+
+    private Found verify(int first, int count, boolean readsAll) {
         Map<Integer, ExtentChecksum> unknown = new TreeMap<>();
         int read = 0;
         for (int extent = first; extent < first + count; extent++) {
             long stamp = lease.copy.stamp(extent);
             int expected = lease.file.expected(extent);
-            if (stamp != 0 || expected != ChecksumFile.UNKNOWN) {
+            if (expected == ChecksumFile.UNKNOWN ? stamp != 0 : readsAll) {
                 read++;
                 var own = new ExtentChecksum(stamp, lease.file.measure(extent));
                 if (expected == ChecksumFile.UNKNOWN) {
@@ -82,9 +101,7 @@ record CopyScrub(String name, CopyStore.Lease lease, CopyQueries queries, List<S
     int repair() throws IOException {
         int repaired = 0;
         for (int extent : lease.file.damaged()) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new InterruptedIOException("Interrupted while %s was repaired".formatted(name));
-            }
+            throwIfInterrupted();
             if (repair(extent)) {
                 repaired++;
             } else {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Volume;
@@ -353,19 +354,15 @@ final class CopyStore {
         Files.deleteIfExists(own);
     }
 
-    /// Replaces damaged extents.
-    interface Repair {
-        /// @return how many
-        int of(Lease lease) throws IOException;
-    }
-
     /// Makes a local volume of a copy as it is now, without pausing writes. Damage that it finds is repaired first.
-    void snapshot(String name, String localName, Repair repair) throws IOException {
+    void snapshot(String name, String localName, Function<Lease, CopyScrub> scrubs) throws IOException {
         try (Lease lease = open(name, Purpose.READ)) {
             Path scratch = AtomicFiles.temporary(directory.resolve(name));
             try {
+                CopyScrub scrub = scrubs.apply(lease);
+                scrub.complete();
                 lease.file.snapshot(scratch);
-                if (repair.of(lease) > 0) {
+                if (scrub.repair() > 0) {
                     Files.delete(scratch);
                     lease.file.snapshot(scratch);
                 }

@@ -361,7 +361,7 @@ public final class ReplicatedCopies implements StateHolder {
             volume.sync();
         }
         refuseStale(name, record);
-        store.snapshot(name, localName, lease -> new CopyScrub(name, lease, queries, record.members()).repair());
+        store.snapshot(name, localName, lease -> new CopyScrub(name, lease, queries, record.members()));
     }
 
     private VolumeRecord latestRecord(String name) {

@@ -15,6 +15,8 @@ import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class VolumeScrubsTest {
     private static final String VOLUME = VolumeCluster.VOLUME;
@@ -131,10 +133,13 @@ class VolumeScrubsTest {
         assertThat(List.of(oak.stored(700), other().stored(700))).containsOnly(2);
     }
 
-    @Test
-    void a_snapshot_has_the_repaired_data() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_snapshot_has_the_repaired_data(boolean wasScrubbed) throws Exception {
         fill("\"sizeGiB\": 1");
-        birch.scrubs.scrub(VOLUME);
+        if (wasScrubbed) {
+            birch.scrubs.scrub(VOLUME);
+        }
         damage(birch, 0);
         birch.copies.snapshot(VOLUME, "db_copy");
         try (InputStream image = Files.newInputStream(birch.home.resolve("volumes/db_copy/image"))) {
