@@ -22,7 +22,7 @@ record VolumeChanges(Director director, InstanceStates states) {
     /// @throws IllegalArgumentException if a volume would lose its data
     void check(Deployment wanted, Optional<Deployment> before, Directive directive) {
         for (Volume volume : wanted.volumes()) {
-            before.ifPresent(old -> checkOwner(wanted, volume, old));
+            before.ifPresentOrElse(old -> checkOwner(wanted, volume, old), () -> checkUndeployed(wanted, volume));
             checkReplicated(volume.owner(wanted) + "_" + volume.source(), volume);
             if (changesKind(wanted.instance(), volume, before) && !staysOnItsNode(directive)) {
                 throw new IllegalArgumentException(("The volume %s_%s cannot become a %s volume now, because %1$s would"
@@ -78,14 +78,29 @@ record VolumeChanges(Director director, InstanceStates states) {
                         "The volume %s of stateful replicas cannot change its kind. Another source starts an empty volume."
                                 .formatted(volume.source()));
             }
-            if (!old.owner(before).equals(volume.owner(wanted))
-                    && states.copies().stream()
-                            .noneMatch(one -> one.copy().name().equals(name))) {
-                throw new IllegalArgumentException(("%s would start without the data of %s_%s. Copy it to %s with"
-                                + " `volume export` and `volume import` first. Another source starts an empty volume.")
-                        .formatted(wanted.instance(), old.owner(before), old.source(), name));
+            if (!old.owner(before).equals(volume.owner(wanted)) && !isStored(name)) {
+                throw withoutData(wanted, old.owner(before) + "_" + old.source(), name);
             }
         }
+    }
+
+    /// After `undeploy`, only the stored volumes show what a deployment had.
+    private void checkUndeployed(Deployment wanted, Volume volume) {
+        String own = wanted.instance() + "_" + volume.source();
+        String name = volume.owner(wanted) + "_" + volume.source();
+        if (!isStored(name) && isStored(own)) {
+            throw withoutData(wanted, own, name);
+        }
+    }
+
+    private boolean isStored(String name) {
+        return states.copies().stream().anyMatch(one -> one.copy().name().equals(name));
+    }
+
+    private static IllegalArgumentException withoutData(Deployment wanted, String old, String name) {
+        return new IllegalArgumentException(("%s would start without the data of %s. Scale it to 0, and copy that to %s"
+                        + " with `volume export` and `volume import` first. Another source starts an empty volume.")
+                .formatted(wanted.instance(), old, name));
     }
 
     private boolean changesKind(String instance, Volume volume, Optional<Deployment> before) {

@@ -86,6 +86,15 @@ class VolumeChangesTest {
     }
 
     @Test
+    void the_volume_of_an_undeployed_container_does_not_become_an_empty_shared_one() {
+        stored(Use.PRIMARY, Role.CURRENT);
+        Map<String, Object> volume = Map.of("kind", "local", "source", "data", "target", "/data", "shared", true);
+        Map<String, Object> fields = Map.of("name", "db", "image", "redis", "volumes", List.of(volume));
+        assertThatThrownBy(() -> changes.check(directing.changed(fields, true), Optional.empty()))
+                .hasMessageContaining("without the data of db_data");
+    }
+
+    @Test
     void the_network_volume_of_an_undeployed_container_does_not_become_local() {
         stored(Use.CACHE, Role.CACHE);
         assertThatThrownBy(() -> check("local", "data")).hasMessageContaining("cannot become a local volume");

@@ -10,12 +10,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.containers.ContainerSecrets.Kind;
 import network.mycelium.containers.core.HostMounts;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.compose.model.Node;
 import network.mycelium.containers.provider.compose.model.Project;
 import network.mycelium.containers.provider.compose.model.ProjectFiles;
+import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.node.command.Sizes;
 
@@ -113,7 +116,7 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNam
                 target,
                 isReadOnly);
         defined.get(Translator.EXTENSION).map().forEach((field, value) -> volume.put(field, value.plain()));
-        if ("replicated".equals(volume.get("kind")) && users(source) > 1) {
+        if ("replicated".equals(volume.get("kind")) && users(source).size() > 1) {
             throw mount.fault("only one service can mount the replicated volume " + source);
         }
         boolean isPerReplica = draft.service.get("deploy", "mode").text().equals("global")
@@ -121,6 +124,7 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNam
         if ("local".equals(volume.get("kind")) && !isPerReplica) {
             volume.putIfAbsent("shared", true);
         }
+        String given = String.valueOf(volume.get("source"));
         if (Boolean.TRUE.equals(volume.get("shared"))) {
             locate(volume, defined, name.isSet() || isExternal);
         } else if (isExternal) {
@@ -128,7 +132,28 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNam
         } else if (name.isSet()) {
             draft.findings.warn(name, "this volume belongs to the service, so no other project shares it");
         }
+        requireNoEarlierData(mount, volume, given, name.isSet());
         draft.add("volumes", volume, mount);
+    }
+
+    /// In Docker a key keeps its data, whichever service mounts it.
+    private void requireNoEarlierData(Node mount, Map<String, Object> volume, String given, boolean isNamed) {
+        String project = draft.project.name();
+        String owner = Boolean.TRUE.equals(volume.get("shared"))
+                ? Volume.sharedOwner(String.valueOf(volume.getOrDefault("namespace", Translator.label(project))))
+                : Translator.label(draft.name) + "." + Translator.label(project);
+        var wanted = new VolumeName(owner, String.valueOf(volume.get("source")));
+        Set<String> others = users(mount.get("source").text()).stream()
+                .filter(user -> !user.equals(draft.name))
+                .map(Translator::label)
+                .collect(Collectors.toSet());
+        Optional<VolumeName> earlier = names.earlier(project, wanted, given, isNamed, others);
+        if (earlier.isPresent()) {
+            throw mount.fault(("the service would start without the data of %s. Keep that volume's service name and"
+                            + " driver; or undeploy, and copy it with `volume export %1$s FILE` and"
+                            + " `volume import %s FILE`; or start empty after `volume remove %1$s`")
+                    .formatted(earlier.get(), wanted));
+        }
     }
 
     private void locate(Map<String, Object> volume, Node defined, boolean isNamed) {
@@ -152,12 +177,14 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNam
         }
     }
 
-    private long users(String volume) {
-        return draft.project.model().get("services").map().values().stream()
-                .filter(service -> service.get("volumes").list().stream()
+    /// The names of the services that mount a key.
+    private List<String> users(String volume) {
+        return draft.project.model().get("services").map().entrySet().stream()
+                .filter(service -> service.getValue().get("volumes").list().stream()
                         .anyMatch(mount -> mount.get("type").text().equals("volume")
                                 && mount.get("source").text().equals(volume)))
-                .count();
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     private Node definition(String key, String name, Node use) {

@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
@@ -60,6 +62,10 @@ public record VolumeNames(Set<String> stored, Collection<Deployment> deployed, P
         }
         String others = isConfined ? "" : others(name);
         if (isExternal) {
+            if (!isConfined && ofProjects(name).anyMatch(this::belongsToService)) {
+                throw new IllegalArgumentException(
+                        "the volume %s belongs to one service, so no other project can mount it".formatted(name));
+            }
             throw new IllegalArgumentException(
                     "there is no volume %s: remove external to create it, or deploy its project first%s"
                             .formatted(name, others));
@@ -68,6 +74,41 @@ public record VolumeNames(Set<String> stored, Collection<Deployment> deployed, P
             warnings.accept(isConfined ? CONFINED : "the volume %s starts empty%s".formatted(name, others));
         }
         return isConfined ? own : global;
+    }
+
+    /// The stored volume that has a key's data under another name, because its service was renamed or its driver has
+    /// changed. Empty if the wanted volume exists.
+    ///
+    /// @param source the key, or its `name`
+    /// @param others the other services that mount the key. Each may have a volume of its own
+    Optional<VolumeName> earlier(
+            String project, VolumeName wanted, String source, boolean isNamed, Set<String> others) {
+        List<VolumeName> all = stored.stream()
+                .sorted()
+                .flatMap(one -> VolumeName.parse(one).stream())
+                .toList();
+        String replicas = Pattern.quote(wanted.instance()) + "(\\.\\d+)?";
+        if (all.stream()
+                .anyMatch(
+                        one -> one.instance().matches(replicas) && one.source().equals(wanted.source()))) {
+            return Optional.empty();
+        }
+        String namespace = Translator.label(project);
+        Pattern ofService = Pattern.compile("([^.]+)\\." + Pattern.quote(namespace) + "(\\.\\d+)?");
+        return all.stream()
+                .filter(one -> one.source().equals(source))
+                .filter(one -> {
+                    Matcher service = ofService.matcher(one.instance());
+                    if (service.matches()) {
+                        return !others.contains(service.group(1));
+                    }
+                    boolean isMeant = one.sharedIn()
+                            .filter(owner -> owner.equals(namespace)
+                                    || (owner.equals(Volume.GLOBAL) && isNamed && !isTenant.test(namespace)))
+                            .isPresent();
+                    return isMeant && wanted.sharedIn().isEmpty() && others.isEmpty();
+                })
+                .findFirst();
     }
 
     /// A project stays with the volume that it has. Earlier releases created every volume in the project's namespace.
@@ -84,6 +125,12 @@ public record VolumeNames(Set<String> stored, Collection<Deployment> deployed, P
     private boolean exists(Found volume) {
         return stored.contains(volume.name().toString())
                 || users(volume).findAny().isPresent();
+    }
+
+    private boolean belongsToService(Found volume) {
+        String name =
+                "[^.]+\\.%s(\\.\\d+)?_%s".formatted(Pattern.quote(volume.namespace), Pattern.quote(volume.source));
+        return stored.stream().anyMatch(one -> one.matches(name));
     }
 
     /// The readings of a name as `PROJECT_KEY`.

@@ -58,6 +58,36 @@ class VolumeNamesTest {
         assertThat(project.warnings).hasSize(warning.isEmpty() ? 0 : 1).allMatch(one -> one.contains(warning));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            driver: replicated               | old.shop_data
+            driver: replicated               | old.shop.0_data
+            driver: replicated               | shop/data
+            driver: replicated, name: photos | old.shop_photos
+            driver: replicated, name: photos | G/photos
+            x-mycelium: {shared: false}      | shop/data
+            x-mycelium: {kind: network}      | old.shop_data
+            ''                               | web.shop_data
+            name: photos                     | web.shop_photos
+            """)
+    void a_renamed_service_or_a_changed_driver_does_not_start_empty(String definition, String stored) {
+        assertThatThrownBy(() -> mounted(project(definition, stored, "")))
+                .hasMessageContaining("without the data of " + full(stored));
+    }
+
+    @Test
+    void a_volume_that_exists_or_another_services_or_projects_is_no_obstacle() {
+        assertThat(mounted(project("driver: replicated", "shop/data web.shop_data", "")))
+                .isEqualTo("web.shop_data");
+        assertThat(mounted(project("driver: replicated", "blog/data web.blog_data G/data", "")))
+                .isEqualTo("web.shop_data");
+        var project = new TestProject("""
+                {services: {web: {image: a, volumes: ['data:/d']}, agent: {image: a, volumes: ['data:/d']}},
+                 volumes: {data: {x-mycelium: {shared: false}}}}""");
+        project.volumes.add("agent.shop_data");
+        assertThat(mounted(project)).isEqualTo("web.shop_data");
+    }
+
     @Test
     void a_project_stays_with_the_global_volume_that_it_mounts() {
         TestProject project = project("name: media", "", "");
@@ -70,6 +100,8 @@ class VolumeNamesTest {
     void an_external_volume_has_to_exist_within_reach() {
         assertThatThrownBy(() -> mounted(project("external: true", "", "")))
                 .hasMessageContaining("there is no volume data");
+        assertThatThrownBy(() -> mounted(project("external: true, name: blog_db", "pg.blog_db", "")))
+                .hasMessageContaining("belongs to one service");
         assertThatThrownBy(() -> mounted(project("external: true", "G/data", "shop")))
                 .hasMessageContaining("there is no volume data");
     }
