@@ -42,6 +42,9 @@ final class Extraction {
             }
             long end = report.end.orElseThrow(
                     () -> new IOException("the archive is truncated: its end marker is missing"));
+            if (used == 0) {
+                throw new IOException("the archive has only zeros");
+            }
             if (used > end) {
                 throw new IOException("the archive is damaged: data follows an end marker at byte %d".formatted(end));
             }
@@ -94,6 +97,8 @@ final class Extraction {
                 Matcher marker = END.matcher(line);
                 if (marker.matches()) {
                     end = OptionalLong.of(Long.parseLong(marker.group(1)) * BLOCK);
+                } else if (line.startsWith("tar: Archive is compressed")) {
+                    errors.add("the archive is compressed: decompress it first");
                 } else if (errors.size() < MAX_ERRORS && line.startsWith("tar: ")) {
                     errors.add(line);
                 }

@@ -146,6 +146,14 @@ class ArchiveTest {
     }
 
     @Test
+    void zeros_and_a_compressed_archive_are_refused_as_such() throws IOException {
+        assertThatThrownBy(() -> unpack(new byte[10_240])).hasMessageContaining("only zeros");
+        Path file = temp.resolve("volume.tgz");
+        Tool.run(List.of("tar", "-C", from.toString(), "-czf", file.toString(), "."));
+        assertThatThrownBy(() -> unpack(Files.readAllBytes(file))).hasMessageContaining("decompress it first");
+    }
+
+    @Test
     void a_sparse_file_takes_no_more_space_in_an_archive() throws IOException {
         Tool.run(List.of("truncate", "-s", "20G", from.resolve("text").toString()));
         byte[] archive = exported();

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.node.command.Shown;
 
 /// Names the state of a copy by its use. Its record still calls a copy current that nothing will mount again.
@@ -43,7 +44,7 @@ record RetainedVolumes(List<Deployment> deployments) {
     }
 
     private static Optional<String> claim(VolumeName name) {
-        Matcher source = CLAIM.matcher(name.source());
+        Matcher source = CLAIM.matcher(VolumeStore.original(name.source()));
         return source.matches()
                         && (name.sharedIn().isPresent()
                                 || WORKLOAD.matcher(name.instance()).matches())

@@ -205,7 +205,9 @@ public final class VolumeCommands implements CommandGroup {
                                 one.role().name().toLowerCase(Locale.ROOT),
                                 one.copy().bytes())),
                         replicated.rows())
-                .filter(one -> instance.isEmpty() || belongs(name(one.copy().name()), instance, deployment))
+                .filter(one -> instance.isEmpty()
+                        || one.copy().name().equals(instance)
+                        || belongs(name(one.copy().name()), instance, deployment))
                 .forEach(one -> table.row(
                         one.copy().name(),
                         one.node(),

@@ -46,6 +46,7 @@ class RetainedVolumesTest {
                 "pg-0a1b2.shop.7_data-222222",
                 "shop.shared.volumes_files-222222",
                 "notes_data",
+                "shop.shared.volumes_data-20261230-064611",
                 "notes_data-202612")) {
             assertThat(shown(name, "current")).as(name).isEqualTo("current");
         }
