@@ -18,7 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
+import network.mycelium.itests.soak.ShortSoak;
 import network.mycelium.testkit.NodeProcess;
 import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
@@ -242,25 +242,13 @@ class SharedHostsIT {
     @Test
     @Order(5)
     @Tag("containers")
-    void a_synced_file_on_a_replicated_volume_is_served_by_another_host_after_a_power_cut() throws Exception {
+    void volumes_and_keys_keep_every_acknowledged_write_through_five_events() throws Exception {
         assumeTrue(
                 Files.exists(Path.of("/usr/bin/qemu-storage-daemon")),
                 "qemu-storage-daemon is missing; scripts/test-needs installs it");
         TestNetwork.direct(founder, "spores");
         network.awaitVoters(3);
-        InetSocketAddress server =
-                network.deploy(server("notes", "/data", "--volume", "data:/data:replicated,size=1G"));
-        await().untilAsserted(() -> assertThat(rows(founder, "volume", "list", "notes"))
-                .extracting(row -> row.getString("copy"))
-                .containsExactlyInAnyOrder("current", "in-sync", "in-sync"));
-        int writer = network.holders("notes").getFirst();
-        String note = UUID.randomUUID().toString();
-        // With arguments, sync writes only these, and not every file system of the test machine.
-        exec("notes", "echo %s >/data/index.html && sync /data/index.html /data".formatted(note))
-                .ok();
 
-        network.cutPower(writer);
-
-        awaitBody((writer + 1) % 3, server, note);
+        ShortSoak.run(network, temp);
     }
 }

@@ -101,8 +101,11 @@ final class Recovery {
             }
         }
         for (JSONObject row : cluster.rows(FOUNDER, "container", "services")) {
-            if (!row.getString("replicas").matches("(\\d+)/\\1")
-                    || !row.getString("problem").isEmpty()) {
+            boolean ours = workloads.all(Service.class).stream()
+                    .anyMatch(service -> service.isListedAs(row.getString("service")));
+            boolean complete = row.getString("replicas").matches("(\\d+)/\\1")
+                    && row.getString("problem").isEmpty();
+            if (ours && !complete) {
                 problems.put("service " + row.getString("service"), row.toString());
             }
         }
