@@ -125,7 +125,7 @@ class SporeRecoveryIT {
             shell("cp -a $1 $2; rm -rf $2/run", all.get(1).home, snapshot);
             NodeProcess victim = network.node("node1");
             awaitOwnCopy(victim, "witnessed");
-            victim.patiently("spore", "put", "app/key", "restarted");
+            await().atMost(SOON).untilAsserted(() -> put(victim, "restarted"));
             awaitWitnessed(victim, generation(snapshot));
             put(founder, "on two nodes");
             victim.kill();
@@ -141,7 +141,7 @@ class SporeRecoveryIT {
             NodeProcess copy = network.node("snapshot");
             await().atMost(SOON)
                     .untilAsserted(() -> assertThat(health(again.getLast())).contains("node1 is cloned"));
-            again.getLast().patiently("spore", "put", "app/key", "beside a clone");
+            await().atMost(SOON).untilAsserted(() -> put(again.getLast(), "beside a clone"));
             copy.terminate();
             for (NodeProcess node : again) {
                 awaitOwnCopy(node, "beside a clone");
