@@ -38,8 +38,8 @@ record HomeRestore(Restic restic, Path scratch) {
         Catalog all = restic.catalog().until(until);
         Catalog history = all.history(series.isEmpty() ? only(all) : series);
         Snapshot own = history.home().orElseThrow(this::none);
-        RestorePlan plan = RestorePlan.of(
-                history, own, restic.with(restic.target().forNodes()).hinted(), own.series() + "." + randomSeries());
+        RestorePlan plan =
+                RestorePlan.of(history, own, restic.target().forNodes(), own.series() + "." + randomSeries());
         List<Restore.Supplement> caches = new ArrayList<>();
         for (Snapshot one : history.newest().values()) {
             if (one.item().startsWith(Catalog.CACHES) && history.members(own).contains(one.node())) {

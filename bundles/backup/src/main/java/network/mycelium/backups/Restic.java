@@ -115,8 +115,9 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
         return with(forNodes).hinted();
     }
 
-    /// The target with the ID of its key. Without it, each run of restic spends a second on each other key.
-    Target hinted() throws IOException {
+    /// The target with the ID of its key. Without it, each run of restic spends a second on each other key. It requires
+    /// write access, because restic 0.14 locks the repository for it.
+    private Target hinted() throws IOException {
         Map<String, String> environment = new TreeMap<>(target.environment());
         if (JsonText.parse(query("key", "list", "--json", NO_LOCK)) instanceof List<?> keys) {
             keys.stream()

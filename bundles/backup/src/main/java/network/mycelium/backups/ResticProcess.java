@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.node.command.Secrets;
 import network.mycelium.support.deadline.ProcessTimeout;
@@ -30,6 +31,10 @@ final class ResticProcess implements Closeable {
     private static final Duration CLEANUP = Duration.ofSeconds(5);
 
     private static final int ERROR_LINES = 6;
+    private static final String RETRY = "returned error, retrying";
+
+    /// A function or its source line in the stack trace that follows some errors.
+    private static final Pattern STACK_FRAME = Pattern.compile("\\t.*:\\d+|[\\w./-]+\\.[\\w.()*]+");
 
     /// The exit code of `nice` for a missing program.
     private static final int NOT_FOUND = 127;
@@ -75,7 +80,10 @@ final class ResticProcess implements Closeable {
     private void readErrors() {
         try (var lines = process.errorReader(UTF_8)) {
             for (String line; (line = lines.readLine()) != null; ) {
-                if (!line.isBlank()) {
+                if (line.contains(RETRY)) {
+                    errors.removeIf(earlier -> earlier.contains(RETRY));
+                }
+                if (!line.isBlank() && !STACK_FRAME.matcher(line).matches()) {
                     errors.add(line.strip());
                 }
                 if (errors.size() > ERROR_LINES) {

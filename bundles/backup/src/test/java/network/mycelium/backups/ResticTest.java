@@ -81,6 +81,27 @@ class ResticTest {
     }
 
     @Test
+    void a_read_only_repository_is_read_and_a_write_names_the_cause() throws Exception {
+        Restic restic = prepared();
+        assumeTrue("root".equals(System.getProperty("user.name")), "only root mounts");
+        run(restic, 1).store(List.of(new Item("c/v", out -> out.write(7))), List.of());
+        Path program = Files.writeString(temp.resolve("read-only"), """
+                #!/bin/sh
+                exec unshare -m sh -c 'mount --bind -o ro "$0" "$0" && exec restic "$@"' "$RESTIC_REPOSITORY" "$@"
+                """);
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        var readOnly = new Restic(program.toString(), target.forNodes(), temp, InstantSource.system());
+
+        try (InputStream in =
+                readOnly.open(readOnly.catalog().newest().get("c/v").id(), "c/v")) {
+            assertThat(in).hasBinaryContent(new byte[] {7});
+        }
+        assertThatThrownBy(() -> readOnly.store("host", "file", List.of(), out -> out.write(1)))
+                .hasMessageContaining("read-only file system")
+                .hasMessageNotContaining("runtime.");
+    }
+
+    @Test
     void a_missing_restic_is_named_with_its_remedy() {
         var restic = new Restic(temp.resolve("restic").toString(), target, temp, InstantSource.system());
 
