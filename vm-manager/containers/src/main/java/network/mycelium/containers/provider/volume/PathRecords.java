@@ -7,7 +7,9 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.files.AtomicFiles;
@@ -19,10 +21,12 @@ public final class PathRecords {
     public record Entry(String instance, Instant since, String path) {}
 
     private final Path file;
+    private final PathUsers users;
     /// Null until the file is read.
     private volatile List<Entry> entries;
 
-    PathRecords(Path file) {
+    PathRecords(Path file, PathUsers users) {
+        this.users = users;
         this.file = file;
     }
 
@@ -58,8 +62,24 @@ public final class PathRecords {
         write(next);
     }
 
+    /// Call it after [#add].
+    ///
+    /// @param generation of the operator's last choice of this node; 0 if there was none
+    synchronized void started(String instance, long generation) throws IOException {
+        users.change(all -> all.merge(instance, generation, Math::max));
+    }
+
+    /// Whether an instance wrote its paths before this home was restored, and no operator has chosen this node since.
+    synchronized boolean isRestored(String instance, long generation) throws IOException {
+        return !has(instance) && users.all().getOrDefault(instance, -1L) >= generation;
+    }
+
     public synchronized void remove(Predicate<Entry> which) throws IOException {
-        write(all().stream().filter(which.negate()).toList());
+        List<Entry> next = all().stream().filter(which.negate()).toList();
+        Set<String> gone = all().stream().map(Entry::instance).collect(Collectors.toCollection(HashSet::new));
+        next.forEach(one -> gone.remove(one.instance));
+        users.change(all -> all.keySet().removeAll(gone));
+        write(next);
     }
 
     private void write(List<Entry> next) throws IOException {

@@ -43,6 +43,7 @@ import org.osgi.service.component.annotations.Reference;
 public final class PinnedVolumes implements StateHolder, HealthCheck {
     public static final String KIND = "volume";
 
+    private static final String RESTORED_PATHS = "this node was restored from a backup, which has no host paths";
     private static final Logger LOG = System.getLogger(PinnedVolumes.class.getName());
     private static final Duration FRESH = Duration.ofSeconds(3);
     /// For another node to fetch a save of a network volume.
@@ -94,8 +95,13 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             // First, so that a replica that has not run yet goes to a node that has its paths.
             volumes.checkPaths(deployment);
         }
+        long generation = 0;
         if (isPinned) {
             StateBinding binding = states.acquire(key);
+            if (!written.isEmpty()) {
+                generation = generation(key, binding.owner());
+                requirePaths(deployment.instance(), generation);
+            }
             if (deployment.hasSharedVolume()) {
                 new SharedVolumes(states, binding.owner())
                         .check(
@@ -114,6 +120,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             NewVolumes.give(deployment, held.mounts(), layers);
             if (!written.isEmpty()) {
                 volumes.paths().add(deployment.instance(), written, Instant.now());
+                volumes.paths().started(deployment.instance(), generation);
             }
             if (isPinned) {
                 states.commit(key);
@@ -124,6 +131,26 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             if (!done) {
                 held.close();
             }
+        }
+    }
+
+    /// Of the last `volume choose` that named a node; 0 if none did.
+    private long generation(String key, String peer) {
+        return director.directives().stream()
+                .flatMap(one -> Ordinals.expand(one).stream())
+                .filter(one -> one.key().equals(key))
+                .flatMap(one -> one.state().homes().stream())
+                .filter(home -> home.peer().equals(peer))
+                .mapToLong(Directive.State.Home::generation)
+                .max()
+                .orElse(0);
+    }
+
+    private void requirePaths(String instance, long generation) throws IOException {
+        missing.remove(instance);
+        if (volumes.paths().isRestored(instance, generation)) {
+            missing.put(instance, RESTORED_PATHS);
+            throw new StateUnavailableException(RESTORED_PATHS + "; copy the files, and run `volume choose`");
         }
     }
 
@@ -304,7 +331,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         missing.keySet().removeIf(instance -> !isPlacedHere(instance));
         missing.forEach((instance, why) -> problems.add(new Problem(
                 "%s does not start: %s".formatted(instance, why),
-                "restore them with `volume import`, or run `volume choose %s NODE`".formatted(instance))));
+                (why.equals(RESTORED_PATHS) ? "copy the files there, and" : "restore them with `volume import`, or")
+                        + " run `volume choose %s NODE`".formatted(instance))));
         volumes.unsaved()
                 .forEach((name, why) -> problems.add(new Problem(
                         "the latest writes to %s are on this node only: %s".formatted(name, why),

@@ -139,7 +139,8 @@ public final class Volumes {
         this.store = new VolumeStore(home.resolve("state/containers/volumes"), bytes);
         store.recover();
         this.folders = new ContentFolders(home.resolve("state/containers/content"));
-        this.paths = new PathRecords(home.resolve("state/containers/host-paths"));
+        this.paths = new PathRecords(
+                home.resolve("state/containers/host-paths"), new PathUsers(home.resolve("state/host-path-users")));
         this.sealed = sealed;
     }
 

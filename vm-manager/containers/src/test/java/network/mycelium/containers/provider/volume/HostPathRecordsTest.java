@@ -91,6 +91,31 @@ class HostPathRecordsTest {
     }
 
     @Test
+    void on_a_restored_node_a_writer_waits_until_an_operator_chooses_it() throws IOException {
+        Directive db = deploy("db", data, false);
+        start(db);
+        start(db);
+        for (int generation = 1; generation <= 2; generation++) {
+            // No backup has this directory.
+            Files.delete(temp.resolve("state/containers/host-paths"));
+            assertThatThrownBy(() -> start(db)).hasMessageContaining("restored from a backup");
+
+            directives.set(0, db.with(db.state().with(List.of(new State.Home(0, "A", generation, Start.EXISTING)))));
+            start(db);
+            assertThat(listed()).containsExactly("containers/db PRIMARY");
+        }
+    }
+
+    @Test
+    void a_path_that_an_operator_has_removed_is_not_taken_for_a_restored_one() throws IOException {
+        Directive db = deploy("db", data, false);
+        start(db);
+        volumes().paths().remove(_ -> true);
+        start(db);
+        assertThat(committed).hasSize(2);
+    }
+
+    @Test
     void a_node_that_does_not_permit_the_path_leaves_the_replica_to_another() throws IOException {
         Directive db = deploy("db", data.getParent(), false);
         assertThatThrownBy(() -> start(db))
