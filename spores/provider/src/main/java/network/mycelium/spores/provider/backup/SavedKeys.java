@@ -1,11 +1,16 @@
 package network.mycelium.spores.provider.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.spores.KeyValue;
 import org.osgi.framework.BundleContext;
 
 /// The backup files that a node writes before it drops keys. They stay until an operator deletes them.
@@ -33,6 +38,24 @@ public record SavedKeys(Path directory) {
 
     public Path beforeRestore(Backup keys) throws IOException {
         return save("before-restore-" + keys.revision(), keys);
+    }
+
+    /// Notes which revisions the restored keys had, for the components that judge a value by its revision. See
+    /// docs/formats.md.
+    ///
+    /// @param taken the time of the backup
+    /// @param revision the store's, after the restore
+    public void restored(Backup keys, Instant taken, long revision) throws IOException {
+        var text = new StringBuilder(revision + " " + taken + "\n");
+        for (KeyValue key : keys.keys()) {
+            text.append(key.modified())
+                    .append(' ')
+                    .append(URLEncoder.encode(key.key(), UTF_8))
+                    .append('\n');
+        }
+        AtomicFiles.createFolders(directory);
+        AtomicFiles.writePrivate(
+                directory.resolve("restored-revisions"), text.toString().getBytes(UTF_8));
     }
 
     private Path save(String name, Backup keys) throws IOException {

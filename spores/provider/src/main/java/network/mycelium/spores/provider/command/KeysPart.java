@@ -82,7 +82,9 @@ public final class KeysPart implements BackupPart {
     public Map<String, String> restore(List<Stored> items, String node) throws IOException, InterruptedException {
         for (Stored item : items) {
             try {
-                new Restoration(Backup.take(keys), Backup.read(download(item)), true).run(keys, admin);
+                Backup backup = Backup.read(download(item));
+                new Restoration(Backup.take(keys), backup, true).run(keys, admin);
+                saved.restored(backup, item.time(), Backup.take(keys).revision());
             } catch (CoordinationException e) {
                 throw unavailable(e);
             }

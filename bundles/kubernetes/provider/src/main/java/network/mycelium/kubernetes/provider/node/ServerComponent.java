@@ -228,7 +228,7 @@ public final class ServerComponent implements ApiServer.Backend, HealthCheck, Me
                                 new Problem(
                                         "the stored state of %s is ignored: %s"
                                                 .formatted(TerminalText.line(entry.getKey()), entry.getValue()),
-                                        "An operator node restores an object that it knows. Otherwise run `kubernetes adopt` after a restore, or delete the key.")));
+                                        "An operator node restores an object that it knows. Otherwise run `kubernetes adopt` after `spore restore`, or delete the key.")));
         if (store.bytes() > store.maxBytes() / 10 * 9) {
             problems.add(new Problem(
                     "the Kubernetes objects use %d%% of their limit".formatted(store.bytes() * 100 / store.maxBytes()),

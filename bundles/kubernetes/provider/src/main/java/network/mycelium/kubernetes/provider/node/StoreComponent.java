@@ -1,7 +1,9 @@
 package network.mycelium.kubernetes.provider.node;
 
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,7 @@ import network.mycelium.kubernetes.core.store.ControllerWrites;
 import network.mycelium.kubernetes.core.store.ObjectStore;
 import network.mycelium.kubernetes.provider.server.WriteAudit;
 import network.mycelium.kubernetes.provider.store.CharterAuthority;
+import network.mycelium.kubernetes.provider.store.NetworkRestore;
 import network.mycelium.kubernetes.provider.store.SignedStore;
 import network.mycelium.kubernetes.provider.store.StoreFollower;
 import network.mycelium.kubernetes.provider.store.StoreRepair;
@@ -62,6 +65,7 @@ public final class StoreComponent {
     private final BundleContext context;
     private final Stores stores;
     private final StoreFollower follower;
+    private final NetworkRestore restore;
     private final GarbageCollector collector;
     private final ControlLoop following = ControlLoop.adaptive("kubernetes store", RETRY, this::follow);
     private final ControlLoop repairing = ControlLoop.every("kubernetes repair", REPAIR_INTERVAL, this::repair);
@@ -69,6 +73,7 @@ public final class StoreComponent {
     private final List<ServiceRegistration<?>> registrations = new CopyOnWriteArrayList<>();
     private final Map<String, String> problems = new ConcurrentHashMap<>();
     private volatile long maxBytes;
+    private volatile boolean followed;
     private volatile boolean loaded;
 
     @Activate
@@ -93,6 +98,7 @@ public final class StoreComponent {
         follower = new StoreFollower(store);
         store.whenLagging(following::wake);
         repair = new StoreRepair(store);
+        restore = new NetworkRestore(Path.of(context.getProperty("mycelium.home")), store);
         writes = new ControllerWrites(store, clock, UUID::randomUUID);
         collector = new GarbageCollector(store, writes, clock);
         store.listen(change -> {
@@ -112,6 +118,9 @@ public final class StoreComponent {
     }
 
     private Duration follow() {
+        if (!followed && restore.isRunning()) {
+            return RETRY;
+        }
         boolean onlyOwnWrites;
         try {
             onlyOwnWrites = follower.step(POLL);
@@ -120,8 +129,9 @@ public final class StoreComponent {
             return RETRY;
         }
         problems.remove("store");
-        if (!loaded) {
-            loaded = true;
+        if (!followed) {
+            loaded = !restore.awaitsAdoption();
+            followed = true;
             collecting.wake();
         }
         return onlyOwnWrites ? ECHO_PAUSE : Duration.ZERO;
@@ -139,9 +149,25 @@ public final class StoreComponent {
         }
     }
 
+    /// Until it succeeds, neither clients nor controllers see the objects: they would create the missing ones again.
+    private void adoptRestored() {
+        try {
+            if (restore.awaitsAdoption()) {
+                restore.adopt();
+            }
+            problems.remove("restore");
+            loaded = true;
+        } catch (IOException | CoordinationException | StatusException e) {
+            problems.put("restore", "the restored objects are not signed yet: " + e.getMessage());
+        }
+    }
+
     /// It also registers the services, so that they appear with the system namespaces. The thread that follows the
     /// store cannot do that, because a component that writes on activation would wait for it.
     private Duration collect() {
+        if (followed && !loaded) {
+            adoptRestored();
+        }
         if (!loaded) {
             return RETRY;
         }

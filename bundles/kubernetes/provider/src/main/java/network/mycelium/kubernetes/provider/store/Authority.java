@@ -1,5 +1,6 @@
 package network.mycelium.kubernetes.provider.store;
 
+import java.time.Instant;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 
@@ -14,6 +15,9 @@ public interface Authority {
 
     /// Whether any charter named this key as an operator.
     boolean wasOperator(PeerId peer);
+
+    /// Whether the charter of that time named this key as an operator.
+    boolean wasOperator(PeerId peer, Instant time);
 
     /// Whether [#key] returns without waiting.
     boolean hasKey(String id);

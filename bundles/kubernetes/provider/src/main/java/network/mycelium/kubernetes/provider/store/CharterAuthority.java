@@ -1,6 +1,7 @@
 package network.mycelium.kubernetes.provider.store;
 
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,15 @@ public final class CharterAuthority implements Authority {
     @Override
     public boolean wasOperator(PeerId peer) {
         return charters.path().stream().anyMatch(charter -> names(charter, peer));
+    }
+
+    @Override
+    public boolean wasOperator(PeerId peer, Instant time) {
+        return charters.path().stream()
+                .takeWhile(charter -> !charter.made().isAfter(time))
+                .reduce((_, later) -> later)
+                .filter(charter -> names(charter, peer))
+                .isPresent();
     }
 
     private static boolean names(Charters.Charter charter, PeerId peer) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.ObjectKey;
@@ -126,12 +127,22 @@ public final class StoreRepair {
     /// @param dryRun whether only to list them
     /// @return the signer of each, by object
     public Map<String, PeerId> adopt(boolean dryRun) throws CoordinationException {
+        return adopt(dryRun, (value, signed) -> store.authority.wasOperator(signed.signer()) && isUnknown(value));
+    }
+
+    private boolean isUnknown(KeyValue value) {
+        return objects.head(StoreKeys.parse(value.key()).orElseThrow()).sequence() == 0;
+    }
+
+    /// Signs the ignored values again that are intact, no older than what this node accepted, and approved.
+    Map<String, PeerId> adopt(boolean dryRun, BiPredicate<KeyValue, ObjectRecord.Signed> approves)
+            throws CoordinationException {
         Map<String, PeerId> adopted = new TreeMap<>();
         for (ObjectKey key : objects.rejected().keySet()) {
             AcceptedObjects.Head head = objects.head(key);
             Optional<KeyValue> value =
                     store.coordination.get(StoreKeys.of(key)).filter(found -> found.modified() == head.modified());
-            if (head.sequence() != 0 || value.isEmpty()) {
+            if (value.isEmpty()) {
                 continue;
             }
             try {
@@ -140,7 +151,8 @@ public final class StoreRepair {
                 ObjectRecord record = signed.record();
                 if (record.network().equals(store.authority.networkId())
                         && record.key().equals(key.toString())
-                        && store.authority.wasOperator(signed.signer())
+                        && record.sequence() >= head.sequence()
+                        && approves.test(value.get(), signed)
                         && isReadable(record)
                         && (dryRun || commit(key, record.object(store.authority), record.sequence(), head))) {
                     adopted.put(key.toString(), signed.signer());

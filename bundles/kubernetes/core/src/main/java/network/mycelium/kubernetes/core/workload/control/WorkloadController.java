@@ -146,7 +146,8 @@ public final class WorkloadController {
             signer.delete(deployed)
                     .ifPresent(why -> problems.add("%s is not removed: %s".formatted(owner, why.message())));
         } else if (object.isEmpty()) {
-            problems.add("%s is missing, and its deployment keeps running: apply it again, or run `undeploy %s`"
+            problems.add(("%s is missing, and its deployment keeps running: run `kubernetes adopt` if its --dry-run"
+                            + " lists the object; otherwise restore it from a backup, or run `undeploy %s`")
                     .formatted(owner, deployed.instance()));
         }
     }
