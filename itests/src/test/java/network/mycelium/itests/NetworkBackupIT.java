@@ -99,7 +99,7 @@ class NetworkBackupIT {
                     .isEmpty();
 
             network.cutPower(0);
-            a_network_that_lives_is_not_rebuilt(network, member);
+            a_network_that_lives_is_not_rebuilt(network);
             network.cutPower(1);
             var restored = new HostShell(network.laboratory.add(), temp.resolve("restored"), temp);
             restored.ok(RESTORE);
@@ -148,7 +148,7 @@ class NetworkBackupIT {
     }
 
     /// The restored node gets the lost operator's address, where the member looks for it.
-    private void a_network_that_lives_is_not_rebuilt(ContainerNetwork network, HostShell member) throws Exception {
+    private void a_network_that_lives_is_not_rebuilt(ContainerNetwork network) throws Exception {
         network.host(0).connect(true);
         var rash = new HostShell(network.host(0), temp.resolve("rash"), temp);
         assertThat(rash.refused(RESTORE)).contains("The network is not lost", "node1");

@@ -88,6 +88,11 @@ public final class Host {
     void reboot() throws IOException {
         try (Namespaces previous = own) {
             own = Namespaces.begin("true");
+            // A node checks by this ID whether files that it did not sync have outlasted a power cut.
+            own.run("sh", "-ec", """
+                    cat /proc/sys/kernel/random/uuid >/run/netns/.boot
+                    mount --bind /run/netns/.boot /proc/sys/kernel/random/boot_id
+                    rm /run/netns/.boot""");
             previous.run("ip", "link", "set", "eth0", "netns", Long.toString(own.pid()));
         }
         configure();
