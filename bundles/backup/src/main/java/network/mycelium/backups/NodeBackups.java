@@ -302,8 +302,11 @@ public final class NodeBackups implements HealthCheck, MetricSource {
                 if (restore.isPending()) {
                     loadComponents();
                     restore.proceed()
-                            .forEach((item, why) -> found.add(new Problem(
-                                    "%s is not restored: %s".formatted(item, why), "fix the cause; the node retries")));
+                            .forEach(
+                                    (item, why) -> found.add(
+                                            new Problem(
+                                                    "%s is not restored: %s".formatted(item, why),
+                                                    "fix the cause, and the node retries; `backup restore` with --at takes an earlier backup")));
                 }
             } catch (IOException | ComponentException | RuntimeException e) {
                 found.add(new Problem(
