@@ -112,7 +112,7 @@ final class Recovery {
         List<JSONObject> members = cluster.rows(FOUNDER, "spore", "members");
         if (members.size() != COPIES
                 || !members.stream()
-                        .allMatch(row -> row.getString("state").equals("ok")
+                        .allMatch(row -> row.optString("state").equals("ok")
                                 && !row.getString("role").equals("learns"))) {
             problems.put("voters", members.toString());
         }
