@@ -28,6 +28,12 @@ class NetworkBackupIT {
     private static final String RESTORE = "mycelium restore --from repository --passphrase-file passphrase";
     private static final String PASSPHRASE = "a long way to the cellar";
     private static final String SLEEP = " --image busybox --command sleep --command 100000 --wait 300";
+    private static final String OBJECTS = """
+            apiVersion: v1
+            kind: PersistentVolumeClaim
+            metadata: {name: files}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
+            """;
 
     @TempDir
     Path temp;
@@ -87,6 +93,10 @@ class NetworkBackupIT {
                     .orElseThrow()
                     .group();
             founder.ok("mycelium component load jobs; echo six >six; mycelium lineage commit draft six");
+            Files.writeString(temp.resolve("objects.yaml"), OBJECTS);
+            founder.ok("mycelium component load kubernetes");
+            founder.awaitAnswer("created", "container", "deploy", "-f", temp + "/objects.yaml", "--dry-run");
+            founder.ok("mycelium deploy -f objects.yaml");
 
             assertThat(member.refused(SCHEDULE)).contains("Only an operator");
             founder.ok(SCHEDULE);
@@ -120,6 +130,11 @@ class NetworkBackupIT {
             assertThat(restored.ok("mycelium ipfs pin ls")).contains(cid);
             assertThat(restored.ok("mycelium lineage restore draft draft >/dev/null; cat draft"))
                     .isEqualTo("six");
+            restored.awaitAnswer(
+                    "persistentvolumeclaim/files", "container", "deploy", "-f", temp + "/objects.yaml", "--dry-run");
+            assertThat(restored.ok("mycelium deploy -f objects.yaml"))
+                    .contains("unchanged")
+                    .doesNotContain("created");
             restored.ok("mycelium component load weather");
             restored.awaitAnswer("running", "vm", "list");
             assertThat(
@@ -131,8 +146,9 @@ class NetworkBackupIT {
 
     private void failures_fail_health_until_they_end(HostShell member) throws Exception {
         Files.move(temp.resolve("repository"), temp.resolve("unplugged"));
-        assertThat(member.refused("mycelium backup run")).contains("restic: ");
-        assertThat(member.refused("mycelium node health")).containsPattern("the backup of .* failed: restic: ");
+        assertThat(member.refused("mycelium backup run")).contains("has no repository");
+        assertThat(member.refused("mycelium node health"))
+                .containsPattern("the backup of .* failed: .* has no repository");
         Files.move(temp.resolve("unplugged"), temp.resolve("repository"));
         await().atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofSeconds(2))
