@@ -39,8 +39,9 @@ record Target(String location, Map<String, String> environment, String password)
             }
             Matcher line = LINE.matcher(lines.get(i));
             if (line.matches() && line.group(1).matches("RESTIC_(REPOSITORY|PASSWORD)\\w*")) {
-                throw new UsageException("Remove %s from --env-file: TARGET and --passphrase-file take its place."
-                        .formatted(line.group(1)));
+                throw new UsageException(
+                        "Remove %s from line %d of --env-file: TARGET and --passphrase-file take its place."
+                                .formatted(line.group(1), i + 1));
             }
             if (!line.matches() || !VARIABLE.matcher(line.group(1)).matches()) {
                 throw new UsageException(
