@@ -34,7 +34,7 @@ final class Cluster {
     static final boolean SLOW = !Condition.selected().isEmpty() || Boolean.getBoolean("soak.slow");
 
     /// How long a recovery or an operator's command may take.
-    static final Duration PATIENCE = SLOW ? TestNetwork.SLOWLY : TestNetwork.SOON.multipliedBy(2);
+    static final Duration TIMEOUT = SLOW ? TestNetwork.SLOWLY : TestNetwork.SOON.multipliedBy(2);
     /// How long a client waits for a service.
     static final Duration REQUEST = Duration.ofSeconds(SLOW ? 20 : 6);
 
@@ -132,7 +132,7 @@ final class Cluster {
 
     /// As [#query], for a command that may take long.
     String operate(int host, String... words) throws IOException {
-        return output(host, within(PATIENCE, () -> node(host).send(words)), words);
+        return output(host, within(TIMEOUT, () -> node(host).send(words)), words);
     }
 
     private String output(int host, NodeProcess.Answer answer, String... words) throws IOException {
@@ -165,7 +165,7 @@ final class Cluster {
     }
 
     ConditionFactory await(String what) {
-        return node(FOUNDER).await(what).pollInSameThread().pollInterval(POLL).atMost(PATIENCE);
+        return node(FOUNDER).await(what).pollInSameThread().pollInterval(POLL).atMost(TIMEOUT);
     }
 
     /// Waits until the founder can sign, and has its components and the key-value store.

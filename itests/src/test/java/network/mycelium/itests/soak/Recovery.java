@@ -43,7 +43,7 @@ final class Recovery {
             if (!left.isEmpty() && minutes.getAndSet(waited.toMinutes()) < waited.toMinutes()) {
                 report.note("waits for " + left);
             }
-            return left.isEmpty() || waited.compareTo(Cluster.PATIENCE) > 0;
+            return left.isEmpty() || waited.compareTo(Cluster.TIMEOUT) > 0;
         });
     }
 
@@ -137,7 +137,7 @@ final class Recovery {
             Map<String, String> left = await(Cluster.POLL, () -> {
                 missing.clear();
                 try {
-                    missing.addAll(Cluster.within(Cluster.PATIENCE, () -> client.ledger.missing(workload::read)));
+                    missing.addAll(Cluster.within(Cluster.TIMEOUT, () -> client.ledger.missing(workload::read)));
                 } catch (IOException e) {
                     return Map.of(workload.name(), e.toString());
                 }

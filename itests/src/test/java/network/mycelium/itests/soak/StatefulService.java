@@ -40,7 +40,7 @@ abstract class StatefulService implements Service {
 
     @Override
     public void deploy() throws IOException {
-        apply(Cluster.PATIENCE.toSeconds());
+        apply(Cluster.TIMEOUT.toSeconds());
         pin();
     }
 

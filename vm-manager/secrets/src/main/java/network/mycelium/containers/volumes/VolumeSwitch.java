@@ -10,7 +10,7 @@ import network.mycelium.files.AtomicFiles;
 
 /// Puts one volume in the place of another, so that after a crash the name has the old one or the new, and never none.
 /// A deployment would take a missing volume for a new one.
-record VolumeSwitch(VolumeStore store, Path folder) {
+record VolumeSwitch(VolumeStore store, Path directory) {
     /// Marks scratch volumes. No document can name a volume so.
     private static final String SCRATCH = "~";
     /// Of a complete volume that takes the name once that is free.
@@ -27,8 +27,8 @@ record VolumeSwitch(VolumeStore store, Path folder) {
     }
 
     private void move(String from, String to) throws IOException {
-        Files.move(folder.resolve(from), folder.resolve(to));
-        AtomicFiles.sync(folder);
+        Files.move(directory.resolve(from), directory.resolve(to));
+        AtomicFiles.sync(directory);
     }
 
     /// If the old volume still has the name, the new one is retained: it may have been a retained one before.
@@ -44,7 +44,7 @@ record VolumeSwitch(VolumeStore store, Path folder) {
     }
 
     void recover() {
-        for (String each : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+        for (String each : Objects.requireNonNullElse(directory.toFile().list(), new String[0])) {
             try {
                 if (each.endsWith(READY)) {
                     finish(each.replace(READY, ""));

@@ -18,17 +18,17 @@ final class SnapshotChecksums {
 
     private SnapshotChecksums() {}
 
-    static void write(Path folder) throws IOException {
-        AtomicFiles.write(folder.resolve(FILE), String.join("\n", lines(folder)) + "\n");
+    static void write(Path directory) throws IOException {
+        AtomicFiles.write(directory.resolve(FILE), String.join("\n", lines(directory)) + "\n");
     }
 
     /// A snapshot of an earlier release has no checksums, and passes.
-    static void verify(Path folder) throws IOException {
-        if (!Files.exists(folder.resolve(FILE))) {
+    static void verify(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve(FILE))) {
             return;
         }
-        List<String> present = lines(folder);
-        for (String line : Files.readAllLines(folder.resolve(FILE), StandardCharsets.ISO_8859_1)) {
+        List<String> present = lines(directory);
+        for (String line : Files.readAllLines(directory.resolve(FILE), StandardCharsets.ISO_8859_1)) {
             if (!present.contains(line)) {
                 throw new IOException("the snapshot is damaged: its file %s does not match its checksum"
                         .formatted(line.substring(line.lastIndexOf(' ') + 1)));
@@ -36,10 +36,10 @@ final class SnapshotChecksums {
         }
     }
 
-    private static List<String> lines(Path folder) throws IOException {
+    private static List<String> lines(Path directory) throws IOException {
         List<String> lines = new ArrayList<>();
         byte[] buffer = new byte[1 << 18];
-        try (Stream<Path> tree = Files.walk(folder)) {
+        try (Stream<Path> tree = Files.walk(directory)) {
             for (Path file : tree.filter(Files::isRegularFile).sorted().toList()) {
                 var checksum = new CRC32C();
                 try (InputStream in = Files.newInputStream(file)) {
@@ -47,7 +47,7 @@ final class SnapshotChecksums {
                         checksum.update(buffer, 0, count);
                     }
                 }
-                lines.add("%08x %d %s".formatted(checksum.getValue(), Files.size(file), folder.relativize(file)));
+                lines.add("%08x %d %s".formatted(checksum.getValue(), Files.size(file), directory.relativize(file)));
             }
         }
         return lines;

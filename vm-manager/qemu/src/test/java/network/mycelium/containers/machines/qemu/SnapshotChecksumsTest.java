@@ -14,31 +14,31 @@ class SnapshotChecksumsTest {
     private static final List<String> FILES = List.of("memory", "devices", "disk/written", "disk/map");
 
     @TempDir
-    Path folder;
+    Path directory;
 
     private void assertRefused(String name) {
-        String why = assertThrows(IOException.class, () -> SnapshotChecksums.verify(folder))
+        String why = assertThrows(IOException.class, () -> SnapshotChecksums.verify(directory))
                 .getMessage();
         assertTrue(why.contains("its file " + name), why);
     }
 
     @Test
     void a_file_that_was_changed_cut_or_lost_is_named() throws IOException {
-        Files.createDirectory(folder.resolve("disk"));
+        Files.createDirectory(directory.resolve("disk"));
         for (String name : FILES) {
-            Files.writeString(folder.resolve(name), "content");
+            Files.writeString(directory.resolve(name), "content");
         }
-        SnapshotChecksums.verify(folder);
-        SnapshotChecksums.write(folder);
+        SnapshotChecksums.verify(directory);
+        SnapshotChecksums.write(directory);
         for (String name : FILES) {
             for (String damaged : List.of("cOntent", "cont")) {
-                Files.writeString(folder.resolve(name), damaged);
+                Files.writeString(directory.resolve(name), damaged);
                 assertRefused(name);
             }
-            Files.delete(folder.resolve(name));
+            Files.delete(directory.resolve(name));
             assertRefused(name);
-            Files.writeString(folder.resolve(name), "content");
-            SnapshotChecksums.verify(folder);
+            Files.writeString(directory.resolve(name), "content");
+            SnapshotChecksums.verify(directory);
         }
     }
 }
