@@ -16,6 +16,7 @@ import network.mycelium.component.Director;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.support.process.RestartRequest;
 import network.mycelium.support.thread.BoundedFanOut;
+import network.mycelium.updater.UpdatedNode.Regression;
 import network.mycelium.updater.archive.ArchiveBundles;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -35,6 +36,7 @@ final class FrameworkNode implements UpdatedNode {
     /// Begins the name of something that is missing only if it is broken. Components come and go with their leases.
     private static final String REQUIRED = "the ";
 
+    private static final String CHECK = "health check ";
     private static final String MEMBERS = REQUIRED + "connection to other members";
 
     private final BundleContext context;
@@ -90,12 +92,13 @@ final class FrameworkNode implements UpdatedNode {
     }
 
     @Override
-    public Optional<String> regression(List<String> baseline) throws InterruptedException {
+    public Optional<Regression> regression(List<String> baseline) throws InterruptedException {
         Map<String, String> problems = problems();
         for (String subject : baseline) {
             String problem = problems.getOrDefault(subject, subject.startsWith(REQUIRED) ? "is missing" : "");
             if (!problem.isEmpty()) {
-                return Optional.of(subject + " " + problem);
+                return Optional.of(new Regression(
+                        subject + " " + problem, subject.startsWith(CHECK) || subject.startsWith(REQUIRED + CHECK)));
             }
         }
         return Optional.empty();
@@ -118,7 +121,7 @@ final class FrameworkNode implements UpdatedNode {
             if (bundle != null && name.isPresent()) {
                 boolean ofCore = !loadedBundles.contains(bundle.getSymbolicName() + " " + bundle.getVersion());
                 problems.merge(
-                        (ofCore ? REQUIRED : "") + "health check " + name.get(),
+                        (ofCore ? REQUIRED : "") + CHECK + name.get(),
                         ask(check, this::problem).orElse(""),
                         (first, second) -> first.isEmpty() ? second : first);
             }

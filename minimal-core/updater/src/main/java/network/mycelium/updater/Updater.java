@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
 import network.mycelium.component.ComponentProgress.Pending;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.rate.Backoff;
+import network.mycelium.updater.UpdatedNode.Regression;
 import network.mycelium.updater.archive.RefusedArchiveException;
 import network.mycelium.updater.slot.Slots;
 import network.mycelium.updater.slot.Slots.Entry;
@@ -43,7 +44,10 @@ final class Updater {
     private volatile String obstacle = "";
 
     private Duration pause = Duration.ZERO;
-    private Optional<Long> healthySince = Optional.empty();
+    /// The time of the last step of the trial, if that found the node healthy.
+    private Optional<Long> lastHealthy = Optional.empty();
+
+    private long healthyNanos;
     private boolean restarting;
 
     /// @param slot from which the node runs
@@ -128,18 +132,21 @@ final class Updater {
             restart("to return to the previous distribution");
             return ControlLoop.UNTIL_WOKEN;
         }
-        Optional<String> regression = node.regression(slots.baseline());
+        Optional<Regression> regression = node.regression(slots.baseline());
         if (regression.isPresent()) {
-            healthySince = Optional.empty();
-            activity = "on trial, and not healthy: " + regression.get();
-            if (!slots.reason().equals(regression.get())) {
-                slots.explain(regression.get());
+            String text = regression.get().text();
+            lastHealthy = Optional.empty();
+            healthyNanos = regression.get().isOfCheck() ? healthyNanos : 0;
+            activity = "on trial, and not healthy: " + text;
+            if (!slots.reason().equals(text)) {
+                slots.explain(text);
             }
             return POLL;
         }
         long now = nanos.getAsLong();
-        healthySince = Optional.of(healthySince.orElse(now));
-        if (now - healthySince.get() < settings.window().toNanos()) {
+        healthyNanos += now - lastHealthy.orElse(now);
+        lastHealthy = Optional.of(now);
+        if (healthyNanos < settings.window().toNanos()) {
             activity = "on trial until it has been healthy for %d seconds"
                     .formatted(settings.window().toSeconds());
             return POLL;

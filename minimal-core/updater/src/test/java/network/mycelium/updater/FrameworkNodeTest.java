@@ -59,8 +59,8 @@ class FrameworkNodeTest {
             throw new IOException("no disk");
         });
 
-        assertThat(reports.regression(BASELINE)).contains("the health check stores reports: it is full");
-        assertThat(fails.regression(BASELINE)).contains("the health check stores failed: no disk");
+        assertThat(reports.regression(BASELINE)).contains(new UpdatedNode.Regression("the health check stores reports: it is full", true));
+        assertThat(fails.regression(BASELINE)).contains(new UpdatedNode.Regression("the health check stores failed: no disk", true));
         assertThat(fails.baseline()).isEmpty();
     }
 
@@ -80,7 +80,7 @@ class FrameworkNodeTest {
 
         // A busy host can reach the timeout before the check has started.
         do {
-            assertThat(node.regression(BASELINE).orElseThrow()).startsWith("the health check stores failed: ");
+            assertThat(node.regression(BASELINE).orElseThrow().text()).startsWith("the health check stores failed: ");
         } while (running.getCount() > 0);
         interrupted.await();
     }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.updater.UpdatedNode.Regression;
 import network.mycelium.updater.archive.ArchiveExtractor;
 import network.mycelium.updater.archive.ArchiveSource;
 import network.mycelium.updater.archive.SignedArchive;
@@ -44,7 +45,7 @@ final class SimulatedHost implements UpdatedNode, ArchiveSource {
     final List<String> boots = new ArrayList<>();
 
     Optional<String> wanted = Optional.empty();
-    Optional<String> problem = Optional.empty();
+    Optional<Regression> problem = Optional.empty();
     Updater.Settings settings = new Updater.Settings(Optional.empty(), Duration.ofSeconds(3), Duration.ofHours(1));
     Updater updater;
     int downloads;
@@ -143,7 +144,7 @@ final class SimulatedHost implements UpdatedNode, ArchiveSource {
     }
 
     @Override
-    public Optional<String> regression(List<String> baseline) {
+    public Optional<Regression> regression(List<String> baseline) {
         assertThat(baseline).isEqualTo(baseline());
         return problem;
     }

@@ -68,7 +68,7 @@ class UpdaterTest {
     void a_trial_passes_only_after_a_whole_healthy_window() throws Exception {
         beginTrial();
         host.steps(3);
-        host.problem = Optional.of("component weather is FAILED");
+        host.problem = Optional.of(new UpdatedNode.Regression("component weather is FAILED", false));
         host.steps(100);
         assertThat(pending()).isEqualTo(new Pending(false, "on trial, and not healthy: component weather is FAILED"));
         assertThat(host.slots.reason()).isEqualTo("component weather is FAILED");
@@ -77,6 +77,20 @@ class UpdaterTest {
         host.steps(3);
         assertThat(host.slots.current()).isEqualTo(Slots.INSTALLED);
         host.steps(1);
+        assertThat(host.slots.current()).isEqualTo("a");
+    }
+
+    @Test
+    void a_health_check_that_fails_now_and_then_only_pauses_the_window() throws Exception {
+        beginTrial();
+        for (int pin = 0; pin < 3; pin++) {
+            host.problem = Optional.of(new UpdatedNode.Regression("health check ipfs reports: a new pin", true));
+            host.steps(100);
+            assertThat(host.slots.current()).isEqualTo(Slots.INSTALLED);
+            host.problem = Optional.empty();
+            host.steps(2);
+        }
+
         assertThat(host.slots.current()).isEqualTo("a");
     }
 
