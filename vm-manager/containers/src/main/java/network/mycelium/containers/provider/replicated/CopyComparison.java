@@ -56,11 +56,16 @@ final class CopyComparison {
         if (next.isPresent()
                 && copies.records.replace(text, survey.record(), next.get()).equals(next.get())) {
             List<String> inSync = next.get().inSync();
-            LOG.log(
-                    Level.WARNING,
-                    "The copies of {0} contradict its record, as after the restore of a disk. It is in sync on {1}",
-                    name,
-                    inSync.isEmpty() ? "no known node" : names(inSync));
+            String where = inSync.isEmpty() ? "no known node" : names(inSync);
+            if (survey.isContradicted()) {
+                LOG.log(
+                        Level.WARNING,
+                        "The copies of {0} contradict its record, as after the restore of a disk. It is in sync on {1}",
+                        name,
+                        where);
+            } else {
+                LOG.log(Level.INFO, "{0} continues on {1}: another copy has a later flush", name, where);
+            }
         }
         return next.isPresent();
     }

@@ -58,11 +58,9 @@ public record Survey(VolumeRecord record, String self, Map<String, Report> repor
     /// @param preferred the nodes to which this node leaves the volume for a flush that may never have been
     ///     acknowledged. Its disk may have been restored to just before the last one
     public Optional<VolumeRecord> correction(Predicate<String> preferred) {
-        long seen =
-                valid().mapToLong(one -> one.getValue().state().version()).max().orElse(0);
-        if (seen > record.version() || record.inSync().isEmpty()) {
+        if (isRecordOutdated()) {
             return newest().filter(this::isProven)
-                    .map(node -> continueFrom(node, seen))
+                    .map(node -> continueFrom(node, seenVersion()))
                     .or(() -> record.inSync().isEmpty() ? Optional.empty() : Optional.of(record.distrust()));
         }
         boolean yields = record.inSync().contains(self)
@@ -74,6 +72,19 @@ public record Survey(VolumeRecord record, String self, Map<String, Report> repor
                                 .filter(one -> !one.equals(self) && !isBehind(one))
                                 .toList()))
                 : Optional.empty();
+    }
+
+    /// Whether the record or this node's copy has gone back in time.
+    public boolean isContradicted() {
+        return isRecordOutdated() || isBehind(self);
+    }
+
+    private boolean isRecordOutdated() {
+        return seenVersion() > record.version() || record.inSync().isEmpty();
+    }
+
+    private long seenVersion() {
+        return valid().mapToLong(one -> one.getValue().state().version()).max().orElse(0);
     }
 
     private boolean isAhead(String node) {
