@@ -49,6 +49,9 @@ final class Cluster {
     /// The hosts that are cut off from all other nodes.
     final Set<Integer> isolated = ConcurrentHashMap.newKeySet();
 
+    /// The hosts whose node restarts by itself, at a time that the test does not know.
+    final Set<Integer> restarting = ConcurrentHashMap.newKeySet();
+
     private final Set<Integer> booting = ConcurrentHashMap.newKeySet();
     private final Map<Integer, String> names = new ConcurrentHashMap<>();
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.mycelium.itests.BuiltComponents;
 import network.mycelium.itests.TestArchives;
@@ -194,16 +195,28 @@ final class Operations {
         cluster.rows(FOUNDER, "distribution", "pack", archive, "--to", bundles)
                 .forEach(row -> words.add(row.getString("file")));
         sign(words.toArray(String[]::new));
-        sign("network", "direct", "distribution@" + version);
+        cluster.restarting.addAll(cluster.hosts());
+        try {
+            sign("network", "direct", "distribution@" + version);
+            for (int host : cluster.hosts()) {
+                awaitDistribution(host, version, status -> true);
+                cluster.restarting.remove(host);
+            }
+        } finally {
+            cluster.restarting.clear();
+        }
         for (int host : cluster.hosts()) {
-            cluster.await("distribution %s on %s".formatted(version, cluster.name(host)))
-                    .until(() -> {
-                        var status = new JSONObject(cluster.query(host, "distribution", "status", "--json"));
-                        return status.getString("version").equals(version)
-                                && status.getString("state").equals("current");
-                    });
+            awaitDistribution(host, version, status -> status.getString("state").equals("current"));
         }
         // A node that is added later then stays on the installed version, which saves its trial.
         return () -> sign("network", "undirect", "distribution");
+    }
+
+    private void awaitDistribution(int host, String version, Predicate<JSONObject> condition) {
+        cluster.await("distribution %s on %s".formatted(version, cluster.name(host)))
+                .until(() -> {
+                    var status = new JSONObject(cluster.query(host, "distribution", "status", "--json"));
+                    return status.getString("version").equals(version) && condition.test(status);
+                });
     }
 }

@@ -51,6 +51,9 @@ final class StatusCheck implements AutoCloseable {
         Map<String, String> found = new ConcurrentHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int host : cluster.running()) {
+                if (cluster.restarting.contains(host)) {
+                    continue;
+                }
                 threads.execute(() -> compareMembers(host, found));
                 for (Service service : workloads.all(Service.class)) {
                     if (!workloads.client(service).isStopped()) {
