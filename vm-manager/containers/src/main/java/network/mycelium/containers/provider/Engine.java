@@ -107,7 +107,8 @@ public final class Engine {
                                 RegistrySettings.USUAL.patience(),
                                 this::isAllowed,
                                 this::routes))
-                        .with(policy(config)),
+                        .with(policy(config))
+                        .withImports(home.resolveSibling("image-imports")),
                 members);
     }
 

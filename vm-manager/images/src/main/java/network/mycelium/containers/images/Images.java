@@ -67,7 +67,7 @@ public final class Images implements AutoCloseable {
     /// @throws ImageFault if the directory is unusable
     public Images(ImageSettings settings, ImageSource... others) throws ImageFault {
         try {
-            this.store = new ImageStore(settings.home(), settings.quotaBytes(), settings.rules());
+            this.store = new ImageStore(settings.home(), settings.quotaBytes(), settings.rules(), settings.imports());
         } catch (IOException e) {
             throw fault("Images cannot be stored in " + settings.home(), e);
         }
@@ -177,13 +177,31 @@ public final class Images implements AutoCloseable {
     }
 
     private Resolved fetched(Reference reference, Optional<Platform> platform) throws IOException {
-        Resolution found = reference.digest().isPresent()
-                ? new Resolution(fetcher.find(reference), Optional.empty())
-                : tags.resolve(reference);
+        Resolution found = resolve(reference);
         try (Pin _ = store.pin(List.of(found.image().digest()))) {
             Image image = reader.read(reference, found.image(), platform);
             store.name(reference, found.image(), false);
             return new Resolved(allowed(image), found.warning(), found.isSuspect());
+        }
+    }
+
+    private Resolution resolve(Reference reference) throws IOException {
+        if (reference.digest().isPresent()) {
+            return new Resolution(fetcher.find(reference), Optional.empty());
+        }
+        Optional<Named> imported = store.find(reference).filter(Named::kept);
+        if (imported.isEmpty()) {
+            return tags.resolve(reference);
+        }
+        // Only its name is left, as after a restore. A registry's image of that name is another one.
+        try {
+            return new Resolution(members.find(reference.pinned(imported.get().image().digest())), Optional.empty());
+        } catch (ImageFault e) {
+            throw new ImageFault(
+                    ("The image %s was imported on this node, which has lost it, and no reachable member has it."
+                                    + " Import it again, or run `container forget %1$s`.")
+                            .formatted(reference.familiar()),
+                    e);
         }
     }
 

@@ -69,6 +69,13 @@ class TagsAndCopiesTest {
                 layout.of(layout.image(Platform.here().architecture(), layer, LayoutMaker.digest(layer))), name);
     }
 
+    /// A node whose disk is new, apart from what its backup has.
+    private Images restored(ImageSource... members) throws IOException {
+        var settings = ImageSettings.usual(home.resolve("node" + nodes.size()), 1L << 30);
+        nodes.add(new Images(settings.withImports(home.resolve("imports")), members));
+        return nodes.getLast();
+    }
+
     private Digest publish(String content) throws IOException {
         return add(upstream, Reference.parse("team/app"), content).manifest();
     }
@@ -105,6 +112,21 @@ class TagsAndCopiesTest {
         assertThat(renew(node).image().manifest()).isEqualTo(imported);
         add(ann, app, "other");
         assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("different images", "on ann", "on bob");
+    }
+
+    @Test
+    void an_imported_tag_keeps_its_meaning_after_the_loss_of_the_images() throws IOException {
+        Digest published = publish("public");
+        Digest own = add(restored(), app, "ours").manifest();
+        Images member = node();
+        add(member, Reference.parse("copy"), "ours");
+
+        assertThatThrownBy(() -> renew(restored())).hasMessageContaining("Import it again");
+        Images operator = restored(source(new DirectMember("bob", member, false)));
+        assertThat(renew(operator).image().manifest()).isEqualTo(own);
+
+        assertThat(operator.store().remove(app)).isTrue();
+        assertThat(renew(restored()).image().manifest()).isEqualTo(published);
     }
 
     @Test

@@ -42,12 +42,17 @@ public final class ImageStore {
 
     /// @param quota in bytes, of blobs and unpacked layers together
     public ImageStore(Path home, long quota, UnpackRules rules) throws IOException {
+        this(home, quota, rules, Optional.empty());
+    }
+
+    /// @param imports a directory outside of `home` that also gets the names of imported images
+    public ImageStore(Path home, long quota, UnpackRules rules, Optional<Path> imports) throws IOException {
         AtomicFiles.createFolders(home);
         // Layers contain setuid programs, so other users must not reach them.
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
         this.space = new Space(home, quota, this::reclaim);
         this.blobs = new Blobs(home, space);
-        this.names = new Names(home.resolve("names"));
+        this.names = new Names(home.resolve("names"), imports);
         this.layers = new Layers(home, space, rules);
         this.collector = new Collector(blobs, names, layers, pins);
     }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,22 +26,55 @@ final class Names {
     private static final Duration PRECISION = Duration.ofMinutes(1);
 
     private final Path folder;
+    private final Optional<Path> imports;
     private final Map<String, Named> names = new HashMap<>();
 
-    Names(Path folder) throws IOException {
+    /// @param imports a second directory for the names that are kept. Those that only it has are taken over
+    Names(Path folder, Optional<Path> imports) throws IOException {
         this.folder = folder;
-        AtomicFiles.createFolders(folder);
-        AtomicFiles.clean(folder);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+        this.imports = imports;
+        for (Named named : readAll(folder)) {
+            names.put(key(named.reference()), named);
+        }
+        if (imports.isPresent()) {
+            for (Named named : readAll(imports.get())) {
+                if (!names.containsKey(key(named.reference()))) {
+                    put(named.reference(), named.image(), true);
+                }
+            }
+            for (Named named : names.values()) {
+                mirror(named);
+            }
+        }
+    }
+
+    private static List<Named> readAll(Path directory) throws IOException {
+        AtomicFiles.createFolders(directory);
+        AtomicFiles.clean(directory);
+        List<Named> all = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
             for (Path file : files) {
                 try {
-                    Named named = read(file);
-                    names.put(key(named.reference()), named);
+                    all.add(read(file));
                 } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
                     LOG.log(System.Logger.Level.WARNING, "{0} is damaged, so the image has lost a name", file, e);
                     AtomicFiles.delete(file);
                 }
             }
+        }
+        return all;
+    }
+
+    private void mirror(Named named) throws IOException {
+        if (imports.isEmpty()) {
+            return;
+        }
+        Path file = file(key(named.reference()));
+        Path copy = imports.get().resolve(file.getFileName());
+        if (!named.kept()) {
+            AtomicFiles.delete(copy);
+        } else if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
+            AtomicFiles.write(copy, Files.readAllBytes(file));
         }
     }
 
@@ -97,10 +131,14 @@ final class Names {
                 "");
         AtomicFiles.write(file(key), text);
         names.put(key, new Named(Reference.parse(key), image, keep, Instant.now()));
+        mirror(names.get(key));
     }
 
     synchronized boolean remove(Reference reference) throws IOException {
         String key = key(reference);
+        if (imports.isPresent()) {
+            AtomicFiles.delete(imports.get().resolve(file(key).getFileName()));
+        }
         return names.remove(key) != null && AtomicFiles.delete(file(key));
     }
 
