@@ -86,7 +86,7 @@ public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
         Replicas network = replicas;
         List<Pinned> pins = network != null && network.isSettled() ? network.pins() : List.of();
         List<Pinned> unwell = pins.stream()
-                .filter(pin -> pin.state().isProblem())
+                .filter(pin -> pin.state().isProblem() && !network.isBeingReplicated(pin))
                 .sorted(Comparator.comparing(Pinned::state).reversed())
                 .toList();
         unwell.stream()

@@ -257,6 +257,14 @@ public final class NetworkReplicas implements Replicas, ContentCopies, DrainPart
     }
 
     @Override
+    public boolean isBeingReplicated(Pinned pin) {
+        return pin.state() == PinStatus.State.DEGRADED
+                && replication.isNew(pin.root(), pin.bytes())
+                && replication.why(pin.root()).places().stream()
+                        .noneMatch(place -> place.state() == Explanation.State.UNREACHABLE);
+    }
+
+    @Override
     public boolean isSettled() {
         return replication.isSettled();
     }

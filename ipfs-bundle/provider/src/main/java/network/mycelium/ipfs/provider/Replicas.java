@@ -53,6 +53,9 @@ public interface Replicas {
 
     Optional<Pinned> pin(Cid root);
 
+    /// Whether a pin lacks replicas only because it is new.
+    boolean isBeingReplicated(Pinned pin);
+
     /// Whether the node has synced the list since its start, so that the states of pins can be trusted.
     boolean isSettled();
 

@@ -20,6 +20,7 @@ import network.mycelium.ipfs.replication.keep.ReplicaEviction;
 import network.mycelium.ipfs.replication.keep.ReplicaStore;
 import network.mycelium.ipfs.replication.list.Pages;
 import network.mycelium.ipfs.replication.list.PinLedger;
+import network.mycelium.ipfs.replication.list.Root;
 import network.mycelium.ipfs.replication.list.Space;
 import network.mycelium.ipfs.replication.members.ClusterView;
 import network.mycelium.ipfs.replication.members.ClusterView.Rights;
@@ -89,6 +90,7 @@ public final class Replication implements AutoCloseable {
     private final Signal signal = new Signal();
     private final Confirmation confirmation;
     private final Losses losses = new Losses();
+    private final NewPins newPins = new NewPins();
     /// Who is being asked for something.
     private final Set<PeerId> asking = ConcurrentHashMap.newKeySet();
 
@@ -227,7 +229,10 @@ public final class Replication implements AutoCloseable {
     }
 
     private void repair() {
-        ReplicationController.Plan plan = controller.plan(list.ask(Pages::roots), members(), threat);
+        var all = list.ask(Pages::roots);
+        newPins.observe(
+                all.stream().filter(root -> !root.wanted().isEmpty()).map(Root::cid).toList(), System.nanoTime());
+        ReplicationController.Plan plan = controller.plan(all, members(), threat);
         plan.keep().forEach((peer, roots) -> {
             if (peer.equals(self)) {
                 roots.forEach(root -> controller.answered(self, root, keeper.keep(root)));
@@ -346,6 +351,11 @@ public final class Replication implements AutoCloseable {
     /// All pins of the network.
     public List<PinStatus> pins() {
         return explainer().pins();
+    }
+
+    /// Whether a pin has not had the time to get its replicas yet.
+    public boolean isNew(Cid root, long bytes) {
+        return newPins.contains(root, bytes, System.nanoTime());
     }
 
     /// Whether this node has compared its list with another one, or has waited for that, and takes part itself.
