@@ -41,9 +41,14 @@ final class Operations {
     Ending maintain(int host, boolean drains) throws IOException {
         cluster.operate(host, "node", "maintenance", "60", "--detach");
         if (drains) {
-            cluster.await("the drain")
-                    .until(() ->
-                            new JSONObject(cluster.query(host, "node", "maintenance", "--json")).getBoolean("drained"));
+            cluster.await("the drain").until(() -> {
+                var status = new JSONObject(cluster.query(host, "node", "maintenance", "--json"));
+                List<JSONObject> remaining =
+                        Cluster.rows(status.getJSONArray("remaining").toString());
+                // What has its data there stays.
+                return status.getBoolean("drained")
+                        || (!remaining.isEmpty() && remaining.stream().allMatch(one -> one.getBoolean("blocked")));
+            });
         }
         return () -> cluster.operate(host, "node", "maintenance", "off");
     }
