@@ -10,6 +10,7 @@ import java.util.List;
 /// @param startSeconds failures do not count that long after a start
 /// @param failures that many in a row make it unhealthy
 /// @param otherPorts each proves health as well as `port`; for [Kind#TCP] alone
+/// @param sparesStart whether it restarts a program only after it has passed once
 public record Health(
         Kind kind,
         List<String> command,
@@ -19,7 +20,8 @@ public record Health(
         double timeoutSeconds,
         int startSeconds,
         int failures,
-        List<Integer> otherPorts) {
+        List<Integer> otherPorts,
+        boolean sparesStart) {
     public enum Kind {
         COMMAND,
         TCP,

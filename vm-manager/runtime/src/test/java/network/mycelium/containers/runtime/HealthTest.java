@@ -61,6 +61,29 @@ class HealthTest {
     }
 
     @Test
+    void a_slow_start_that_is_spared_is_unhealthy_but_only_a_later_failure_restarts() throws Exception {
+        var lab = new Lab(folder);
+        var events = new CopyOnWriteArrayList<Event.Kind>();
+        var check = new Health.Command(List.of("sh", "-c", "[ -e /tmp/well ]"));
+        try (var runtime = lab.runtime()) {
+            runtime.listen(event -> events.add(event.kind()));
+            Container container = runtime.start(lab.spec("slow", "sleep 100")
+                    .health(new Health(check, Duration.ZERO, Duration.ofMillis(50), Duration.ofSeconds(20), 2, 1, true))
+                    .restart(Restart.ON_FAILURE)
+                    .stop("KILL", Duration.ofSeconds(5))
+                    .build());
+            Lab.await("it is unhealthy", () -> events.contains(Event.Kind.UNHEALTHY));
+            container.exec(ExecSpec.of("touch", "/tmp/well")).waitFor();
+            Lab.await("it is healthy", () -> events.contains(Event.Kind.HEALTHY));
+            container.exec(ExecSpec.of("rm", "/tmp/well")).waitFor();
+            Lab.await("it is restarted", () -> events.contains(Event.Kind.RESTARTED));
+            assertEquals(
+                    List.of(Event.Kind.UNHEALTHY, Event.Kind.HEALTHY, Event.Kind.UNHEALTHY, Event.Kind.ENDED),
+                    events.subList(0, 4));
+        }
+    }
+
+    @Test
     void a_removal_waits_for_the_thread_that_checks_the_container() throws Exception {
         var lab = new Lab(folder);
         var started = new CompletableFuture<Container>();

@@ -255,7 +255,8 @@ public final class Specs {
                 duration(health.intervalSeconds()),
                 duration(health.timeoutSeconds()),
                 health.failures(),
-                1);
+                1,
+                health.sparesStart());
     }
 
     private static Duration duration(double seconds) {

@@ -36,7 +36,7 @@ class ImageHealthTest {
                         .deployment()
                         .health())
                 .contains(new Health(
-                        Kind.COMMAND, List.of("/bin/sh", "-c", "exit 1"), 80, "/", 30, 30, 60, 3, List.of()));
+                        Kind.COMMAND, List.of("/bin/sh", "-c", "exit 1"), 80, "/", 30, 30, 60, 3, List.of(), true));
     }
 
     @Test
@@ -45,10 +45,11 @@ class ImageHealthTest {
                 {"Test": ["CMD", "check", "-q"], "Interval": 5000000000, "Timeout": 1000000,
                  "StartPeriod": 120000000000, "Retries": 7}""");
         assertThat(document.deployment().health())
-                .contains(new Health(Kind.COMMAND, List.of("check", "-q"), 80, "/", 5, 1, 120, 7, List.of()));
+                .contains(new Health(Kind.COMMAND, List.of("check", "-q"), 80, "/", 5, 1, 120, 7, List.of(), true));
 
         Document own = document.with("health", Map.of("path", "/ready"));
         assertThat(own.deployment().health().map(Health::kind)).contains(Kind.HTTP);
+        assertThat(own.deployment().health().map(Health::sparesStart)).contains(false);
         assertThat(own.unknown()).isEmpty();
     }
 

@@ -36,8 +36,10 @@ final class HealthReader {
         boolean isHint = exposed.equals(ports.stream()
                 .map(port -> port.target() + "/" + Fields.word(port.protocol()))
                 .toList());
-        return Optional.of(
-                check(all, name, isHint ? targets : first(targets), isVm ? VM_START_SECONDS : START_SECONDS));
+        // Nobody asked for such a check, and a first start can take minutes. A database may not survive its abortion.
+        boolean sparesStart = !isVm && !all.has("health");
+        int start = isVm ? VM_START_SECONDS : START_SECONDS;
+        return Optional.of(check(all, name, isHint ? targets : first(targets), start, sparesStart));
     }
 
     static Probes probes(Fields all, List<Port> ports) {
@@ -54,7 +56,7 @@ final class HealthReader {
     }
 
     private static Optional<Health> probe(Fields probes, String name, List<Integer> ports, int startSeconds) {
-        return probes.has(name) ? Optional.of(check(probes, name, ports, startSeconds)) : Optional.empty();
+        return probes.has(name) ? Optional.of(check(probes, name, ports, startSeconds, false)) : Optional.empty();
     }
 
     private static List<Integer> targets(List<Port> ports) {
@@ -69,7 +71,7 @@ final class HealthReader {
     }
 
     /// @param ports those that are checked if the field names none
-    private static Health check(Fields parent, String name, List<Integer> ports, int startSeconds) {
+    private static Health check(Fields parent, String name, List<Integer> ports, int startSeconds, boolean sparesStart) {
         Fields fields = parent.object(name);
         Kind kind = fields.choice("kind", kind(fields));
         List<String> command = fields.texts("command", DeploymentReader.MOST_ITEMS);
@@ -86,7 +88,8 @@ final class HealthReader {
                 fields.real("timeoutSeconds", 2, 0.1, 3600),
                 fields.number("startSeconds", startSeconds, 0, 86_400),
                 fields.number("failures", 3, 1, 1000),
-                kind == Kind.TCP && !fields.has("port") ? ports.stream().skip(1).toList() : List.of());
+                kind == Kind.TCP && !fields.has("port") ? ports.stream().skip(1).toList() : List.of(),
+                sparesStart);
         fields.done();
         return health;
     }

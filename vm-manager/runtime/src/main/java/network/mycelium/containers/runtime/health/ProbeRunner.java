@@ -74,9 +74,11 @@ public record ProbeRunner(ContainerSpec spec, HealthProbe.Commands commands, Lis
 
     private void watch(Health check, String name, boolean isFatal) throws InterruptedException {
         var monitor = new HealthMonitor(check, commands);
+        boolean isSpared = check.sparesStart();
         while (true) {
             Optional<String> why = monitor.awaitChange().map(cause -> "the %s failed: %s".formatted(name, cause));
-            if (why.isPresent() && isFatal) {
+            isSpared &= why.isPresent();
+            if (why.isPresent() && isFatal && !isSpared) {
                 listener.dead(why.get());
                 return;
             }

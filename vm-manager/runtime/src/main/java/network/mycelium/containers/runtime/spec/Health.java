@@ -10,8 +10,9 @@ import java.util.List;
 /// @param timeout a check that takes longer has failed
 /// @param failures that many in a row make it unhealthy; it is then restarted, if its [Restart] says so
 /// @param successes that many in a row make it healthy
+/// @param sparesStart whether a program that has never been healthy keeps running
 public record Health(
-        Check check, Duration startPeriod, Duration interval, Duration timeout, int failures, int successes) {
+        Check check, Duration startPeriod, Duration interval, Duration timeout, int failures, int successes, boolean sparesStart) {
     /// What is tried.
     public sealed interface Check {}
 
@@ -45,6 +46,11 @@ public record Health(
             throw new IllegalArgumentException(
                     "A health check requires thresholds of at least 1 and a start period that is not negative");
         }
+    }
+
+    public Health(
+            Check check, Duration startPeriod, Duration interval, Duration timeout, int failures, int successes) {
+        this(check, startPeriod, interval, timeout, failures, successes, false);
     }
 
     /// Each 5 s, 2 s to answer in, three failures, one success, 30 s to start in.
