@@ -104,6 +104,7 @@ final class DeviceMount implements AutoCloseable {
         server = DiskServer.start(run.resolve(SOCKET), device);
         Path file = Files.createFile(run.resolve(FILE));
         // In a session of its own, so that Ctrl-C in the node's terminal does not end it before its container.
+        // Zeros are sent to the copies as a length: PostgreSQL fills each new log file with 16 MB of them.
         daemon = spawn(new ProcessBuilder(
                         "setpriv",
                         "--pdeathsig",
@@ -111,7 +112,8 @@ final class DeviceMount implements AutoCloseable {
                         "setsid",
                         DAEMON,
                         "--blockdev",
-                        "driver=nbd,node-name=volume,discard=unmap,server.type=unix,server.path=" + run.resolve(SOCKET),
+                        "driver=nbd,node-name=volume,discard=unmap,detect-zeroes=on,server.type=unix,server.path="
+                                + run.resolve(SOCKET),
                         "--export",
                         "type=fuse,id=volume,node-name=volume,writable=on,allow-other=off,mountpoint=" + file,
                         "--pidfile",
