@@ -25,7 +25,9 @@ import network.mycelium.containers.images.store.Pin;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.machine.DiskInventory;
+import network.mycelium.containers.secrets.Tool;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.support.deadline.ProcessTimeout;
 import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -33,7 +35,8 @@ import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
 /// Keeps the image of each deployment on three of the nodes that run this component, chosen by rendezvous hashing.
-/// Every node also protects the deployed images that it has anyway, and keeps those of its VM disks.
+/// Every node also protects the deployed images that it has anyway, and keeps those of its VM disks. It also
+/// syncs unpacked layers, so that they need not be unpacked again after a reboot.
 @Component(service = HealthCheck.class, immediate = true)
 public final class ImageReplicator implements HealthCheck {
     private static final Logger LOG = System.getLogger(ImageReplicator.class.getName());
@@ -42,6 +45,7 @@ public final class ImageReplicator implements HealthCheck {
     /// After which an image is checked again although nothing has changed. A failure is retried sooner.
     private static final Duration RECHECK = Duration.ofMinutes(5);
     private static final Duration RETRY = Duration.ofSeconds(10);
+    private static final Duration SYNC = Duration.ofHours(1);
     /// Failures in a row until health reports them: other nodes take a moment to load the component and to fetch.
     private static final int TOLERATED = 3;
 
@@ -62,6 +66,8 @@ public final class ImageReplicator implements HealthCheck {
     /// The images of each document, which need not be parsed again.
     private final Map<String, List<String>> parsed = new HashMap<>();
 
+    private long nextSync = System.nanoTime();
+
     @Activate
     public ImageReplicator(@Reference Engine engine, @Reference Director director, @Reference DiskInventory disks) {
         this.disks = disks;
@@ -74,7 +80,23 @@ public final class ImageReplicator implements HealthCheck {
         loop.start();
     }
 
+    private void syncLayers() {
+        if (System.nanoTime() - nextSync < 0) {
+            return;
+        }
+        try {
+            engine.images()
+                    .store()
+                    .syncLayers(directory -> Tool.run(
+                            List.of("sync", "-f", directory.toString()), new byte[0], new ProcessTimeout(SYNC)));
+        } catch (IOException e) {
+            nextSync = System.nanoTime() + RECHECK.toNanos();
+            LOG.log(loop.isClosed() ? Level.DEBUG : Level.WARNING, "Unpacked layers are not synced: {0}", e.getMessage());
+        }
+    }
+
     private void reconcile() {
+        syncLayers();
         Set<String> deployed = deployed();
         Set<String> images = new HashSet<>(deployed);
         images.addAll(disks.images());

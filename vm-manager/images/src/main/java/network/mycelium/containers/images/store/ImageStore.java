@@ -265,6 +265,17 @@ public final class ImageStore {
                 .findFirst();
     }
 
+    /// Writes the cache of a whole file system to its disk.
+    @FunctionalInterface
+    public interface FileSystemSync {
+        void sync(Path directory) throws IOException;
+    }
+
+    /// Makes the unpacked layers outlast a reboot. It syncs only if a layer is new.
+    public void syncLayers(FileSystemSync fileSystem) throws IOException {
+        layers.sync(fileSystem);
+    }
+
     /// Keeps blobs and layers, there or still to come, until it is closed.
     public Pin pin(Collection<Digest> digests) {
         return pins.pin(digests);

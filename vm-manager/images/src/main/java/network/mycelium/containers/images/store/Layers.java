@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.unpack.Compression;
@@ -26,8 +27,8 @@ import network.mycelium.containers.images.unpack.Unpacker;
 import network.mycelium.files.AtomicFiles;
 
 /// Unpacked layers. Each is a directory that one rename moves into place. A layer has thousands of files, so they are
-/// not synced; all layers are unpacked again after a reboot, which may have been a power cut. Thread-safe, with one
-/// thread per layer.
+/// synced later and together. A reboot may have been a power cut, and discards those that were not. Thread-safe, with
+/// one thread per layer.
 final class Layers {
     private static final System.Logger LOG = System.getLogger(Layers.class.getName());
     /// Half of the digest: a mount lists the directories of all its layers, and the kernel accepts 4,096
@@ -39,25 +40,74 @@ final class Layers {
 
     private final Path folder;
     private final Path scratch;
+    /// Has a hard link to the note of each layer that is synced. A layer that is unpacked again has another note.
+    private final Path synced;
     private final Space space;
     private final UnpackRules rules;
     private final Map<Digest, Layer> layers = new HashMap<>();
+    /// The notes of layers that await a sync, each with a token for this unpacking.
+    private final Map<Path, Object> unsynced = new HashMap<>();
 
     Layers(Path home, Space space, UnpackRules rules) throws IOException {
         this.folder = home.resolve("layers");
         this.scratch = home.resolve("scratch");
+        this.synced = home.resolve("layers.synced");
         this.space = space;
         this.rules = rules;
         Trees.delete(scratch);
-        String since = (Files.exists(BOOT) ? Files.readString(BOOT).strip() : "") + " " + rules.privileges();
+        AtomicFiles.createFolders(synced);
+        AtomicFiles.createFolders(folder);
+        String privileges = " " + rules.privileges();
+        String since = (Files.exists(BOOT) ? Files.readString(BOOT).strip() : "") + privileges;
         Path mark = home.resolve("layers.of");
-        if (!Files.exists(mark) || !since.equals(Files.readString(mark))) {
-            Trees.delete(folder);
+        String before = Files.exists(mark) ? Files.readString(mark) : "";
+        if (!since.equals(before)) {
+            for (Path file : list(folder)) {
+                if (file.toString().endsWith(NOTE) && !(before.endsWith(privileges) && isSynced(file))) {
+                    AtomicFiles.delete(file);
+                }
+            }
             AtomicFiles.write(mark, since);
         }
-        AtomicFiles.createFolders(folder);
         AtomicFiles.createFolders(scratch);
         find();
+        for (Path link : list(synced)) {
+            if (!isSynced(folder.resolve(link.getFileName()))) {
+                Files.delete(link);
+            }
+        }
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+
+    private boolean isSynced(Path note) throws IOException {
+        Path link = synced.resolve(note.getFileName());
+        return Files.exists(note) && Files.exists(link) && Files.isSameFile(note, link);
+    }
+
+    /// Makes the layers outlast a reboot.
+    void sync(ImageStore.FileSystemSync fileSystem) throws IOException {
+        Map<Path, Object> pending;
+        synchronized (this) {
+            pending = Map.copyOf(unsynced);
+        }
+        if (pending.isEmpty()) {
+            return;
+        }
+        fileSystem.sync(folder);
+        synchronized (this) {
+            for (var each : pending.entrySet()) {
+                Path note = each.getKey();
+                if (unsynced.remove(note, each.getValue())) {
+                    Files.deleteIfExists(synced.resolve(note.getFileName()));
+                    Files.createLink(synced.resolve(note.getFileName()), note);
+                }
+            }
+        }
     }
 
     private void find() throws IOException {
@@ -92,6 +142,9 @@ final class Layers {
                     Files.getLastModifiedTime(note).toInstant());
             layers.put(layer.digest(), layer);
             space.found(layer.bytes());
+            if (!isSynced(note)) {
+                unsynced.put(note, new Object());
+            }
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             LOG.log(System.Logger.Level.WARNING, "{0} is damaged, so the layer is unpacked again", note, e);
             Files.delete(note);
@@ -153,6 +206,7 @@ final class Layers {
             var layer = new Layer(key, place, unpacked.bytes(), unpacked.opaque(), unpacked.implied(), Instant.now());
             synchronized (this) {
                 layers.put(key, layer);
+                unsynced.put(folder.resolve(name + NOTE), new Object());
             }
             return layer;
         } catch (IOException | RuntimeException e) {
@@ -176,7 +230,10 @@ final class Layers {
                 return;
             }
             // A directory without its note counts as incomplete, so a crash between the steps is harmless.
-            Files.delete(folder.resolve(layer.folder().getFileName() + NOTE));
+            Path note = folder.resolve(layer.folder().getFileName() + NOTE);
+            unsynced.remove(note);
+            AtomicFiles.delete(note);
+            Files.deleteIfExists(synced.resolve(note.getFileName()));
             Files.move(layer.folder(), gone);
         }
         Trees.delete(gone);

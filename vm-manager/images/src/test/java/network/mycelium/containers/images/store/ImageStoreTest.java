@@ -138,12 +138,56 @@ class ImageStoreTest {
     }
 
     @Test
-    void layers_outlive_the_process_but_not_the_machine() throws IOException {
+    void layers_that_are_not_synced_outlive_the_process_but_not_the_machine() throws IOException {
         ImageStore store = store(100 * MIB);
         Digest layer = store.put(new TarMaker().file("a", "x").bytes());
         store.layer(layer, layer);
-        Files.writeString(home.resolve("layers.of"), "another boot true");
+        assertThat(store(100 * MIB).layer(layer)).isPresent();
+        reboot();
         assertThat(store(100 * MIB).layer(layer)).isEmpty();
         assertThat(home.resolve("layers")).isEmptyDirectory();
+    }
+
+    private void reboot() throws IOException {
+        Path mark = home.resolve("layers.of");
+        Files.writeString(mark, "another" + Files.readString(mark));
+    }
+
+    @Test
+    void a_reboot_keeps_the_layers_that_were_complete_before_a_sync_began() throws IOException {
+        ImageStore store = store(100 * MIB);
+        Digest early = store.put(new TarMaker().file("a", "early").bytes());
+        Digest late = store.put(new TarMaker().file("a", "late").bytes());
+        store.layer(early, early);
+        store.syncLayers(_ -> store.layer(late, late));
+
+        reboot();
+        ImageStore again = store(100 * MIB);
+
+        assertThat(again.layer(early).orElseThrow().folder().resolve("a")).hasContent("early");
+        assertThat(again.layer(late)).isEmpty();
+        again.syncLayers(_ -> {
+            throw new IOException("there is nothing to sync");
+        });
+    }
+
+    @Test
+    void a_layer_whose_sync_failed_or_that_was_unpacked_again_does_not_count_as_synced() throws IOException {
+        ImageStore store = store(100 * MIB);
+        Digest layer = store.put(new TarMaker().file("a", "x").bytes());
+        Path note = Path.of(store.layer(layer, layer).folder() + ".layer");
+        store.syncLayers(_ -> {});
+        // As an earlier release does after a reboot.
+        Files.delete(note);
+        ImageStore again = store(100 * MIB);
+        again.layer(layer, layer);
+        assertThatThrownBy(() -> again.syncLayers(_ -> {
+                    throw new IOException("no disk");
+                }))
+                .hasMessage("no disk");
+
+        reboot();
+
+        assertThat(store(100 * MIB).layer(layer)).isEmpty();
     }
 }
