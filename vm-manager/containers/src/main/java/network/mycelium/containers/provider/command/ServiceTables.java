@@ -24,6 +24,8 @@ import network.mycelium.node.command.Table;
 
 /// The tables of `container services`.
 record ServiceTables(Director director, DeploymentDirectives directing, Services services, NetworkIdentity identity) {
+    private static final String UNREACHABLE = "this node cannot connect to it";
+
     Table all(NamespaceScope scope) {
         Map<String, ServiceView> views = new LinkedHashMap<>();
         services.all().forEach(view -> views.put(view.key(), view));
@@ -47,6 +49,11 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
             }
             List<String> problems = new ArrayList<>(ReportedProblems.of(director, directive, nodes));
             services.unpublished(deployment).forEach((node, why) -> problems.add(name(node) + ": " + why));
+            serving.stream()
+                    .map(Replica::node)
+                    .filter(services.unreachable()::contains)
+                    .distinct()
+                    .forEach(node -> problems.add(name(node) + ": " + UNREACHABLE));
             problems.addAll(missingTargets(deployment));
             table.row(
                     deployment.instance(),
@@ -122,6 +129,10 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                 .filter(view -> view.key().equals(deployment.key()))
                 .flatMap(view -> view.replicas().stream())
                 .toList();
+        replicas.stream()
+                .map(Replica::node)
+                .filter(services.unreachable()::contains)
+                .forEach(node -> problems.putIfAbsent(node, UNREACHABLE));
         Table table = Table.of("replica", "node", "address", "serving", "revision", "problem");
         replicas.forEach(replica -> table.row(
                 replica.name(),

@@ -17,7 +17,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 
 /// Opens streams to replicas on other nodes, on the connections that are there. Thread-safe.
-record NodeDialer(Host host, ImportedServices imports) implements Dialer {
+record NodeDialer(Host host, ImportedServices imports, DialFailures failures) implements Dialer {
     static final String PROTOCOL = AnnouncedReplica.PROTOCOL;
 
     @Override
@@ -49,6 +49,7 @@ record NodeDialer(Host host, ImportedServices imports) implements Dialer {
         try {
             return dialled.get(limit.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
+            failures.add(peer.toString());
             throw new IOException(
                     "%s is unreachable: %s".formatted(peer.brief(), e.getCause().getMessage()), e);
         } catch (TimeoutException | InterruptedException e) {
@@ -58,6 +59,7 @@ record NodeDialer(Host host, ImportedServices imports) implements Dialer {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("Interrupted while connecting to " + peer.brief());
             }
+            failures.add(peer.toString());
             throw new IOException("%s did not respond within %d ms".formatted(peer.brief(), limit.toMillis()), e);
         }
     }

@@ -38,6 +38,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -64,6 +65,7 @@ public final class Services {
     private final ServiceCatalog catalog = new ServiceCatalog();
     private final UnreadyReplicas unready;
     private final PortProblems portProblems;
+    private final DialFailures failures;
     private final Presence presence;
     private final MachineEngine machines;
     private final Endpoints endpoints;
@@ -107,7 +109,8 @@ public final class Services {
         this.portProblems = new PortProblems(directory);
         this.presence = presence;
         this.imports = new ImportedServices(engine.addresses());
-        this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host, imports));
+        this.failures = new DialFailures(node -> host.connection(PeerId.parse(node)).isPresent(), System::nanoTime);
+        this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host, imports, failures));
         this.listening.add(deployments.listen(news::release));
         this.listening.add(directory.watchPacked(news::release));
         this.listening.add(presence.listen(news::release));
@@ -335,6 +338,11 @@ public final class Services {
         recordProblem.ifPresent(why -> problems.put("any new replica", why));
         imports.problem().ifPresent(why -> problems.put("any new import", why));
         return problems;
+    }
+
+    /// The peer IDs of the nodes to which this node cannot forward clients.
+    public Set<String> unreachable() {
+        return failures.nodes();
     }
 
     /// Whether it is a service document that matches no deployment.

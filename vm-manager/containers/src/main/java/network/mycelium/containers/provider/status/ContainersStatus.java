@@ -3,6 +3,7 @@ package network.mycelium.containers.provider.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.machine.Endophytes;
@@ -88,6 +89,13 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                 .forEach((service, why) -> problems.add(new Problem(
                         "%s is unreachable from this node: %s".formatted(service, why),
                         "check whether another process on this host uses that address or port")));
+        Set<String> unreachable = services.unreachable();
+        services.all().stream()
+                .filter(view -> view.replicas().stream()
+                        .anyMatch(replica -> replica.serving() && unreachable.contains(replica.node())))
+                .forEach(view -> problems.add(new Problem(
+                        "this node cannot connect to a replica of " + view.key(),
+                        "`container services` names its node; check the links and firewalls between the two")));
         return new Finding(value().toString(), problems);
     }
 
