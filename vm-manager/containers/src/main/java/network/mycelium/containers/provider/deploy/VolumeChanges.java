@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.deploy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.Candidate;
@@ -86,10 +87,21 @@ record VolumeChanges(Director director, InstanceStates states) {
 
     /// After `undeploy`, only the stored volumes show what a deployment had.
     private void checkUndeployed(Deployment wanted, Volume volume) {
-        String own = wanted.instance() + "_" + volume.source();
-        String name = volume.owner(wanted) + "_" + volume.source();
-        if (!isStored(name) && isStored(own)) {
-            throw withoutData(wanted, own, name);
+        if (volume.kind() == Kind.HOST || volume.kind() == Kind.MEMORY) {
+            return;
+        }
+        String source = "_" + volume.source();
+        String ofReplicas = Pattern.quote(wanted.instance()) + "\\.\\d+" + Pattern.quote(source);
+        boolean isPerReplica = wanted.replication().stateful() && !volume.shared();
+        String name = (isPerReplica ? wanted.instance() + ".0" : volume.owner(wanted)) + source;
+        List<String> stored =
+                states.copies().stream().map(one -> one.copy().name()).toList();
+        if (stored.stream().noneMatch(one -> isPerReplica ? one.matches(ofReplicas) : one.equals(name))) {
+            for (String old : stored) {
+                if (old.equals(wanted.instance() + source) || old.matches(ofReplicas)) {
+                    throw withoutData(wanted, old, name);
+                }
+            }
         }
     }
 

@@ -24,6 +24,8 @@ import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A volume changes its kind only where its data is.
 class VolumeChangesTest {
@@ -92,6 +94,22 @@ class VolumeChangesTest {
         Map<String, Object> fields = Map.of("name", "db", "image", "redis", "volumes", List.of(volume));
         assertThatThrownBy(() -> changes.check(directing.changed(fields, true), Optional.empty()))
                 .hasMessageContaining("without the data of db_data");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"db_data, true, true", "db.0_data, false, true", "db.1_data, true, false", "db_data, false, false"})
+    void an_undeployed_container_does_not_leave_its_data_by_becoming_stateful_or_the_reverse(
+            String stored, boolean stateful, boolean isRefused) {
+        var copy = new StateCopy(KEY, "volume", stored, 1, 2, Instant.EPOCH, Use.PRIMARY);
+        copies.add(new Located("A", "oak", true, copy, Role.CURRENT));
+        var volumes = List.of(Map.of("kind", "local", "source", "data", "target", "/data"));
+        Map<String, Object> fields = Map.of("name", "db", "image", "redis", "stateful", stateful, "volumes", volumes);
+        var verdict = assertThatCode(() -> changes.check(directing.changed(fields, true), Optional.empty()));
+        if (isRefused) {
+            verdict.hasMessageContaining("without the data of " + stored);
+        } else {
+            verdict.doesNotThrowAnyException();
+        }
     }
 
     @Test

@@ -116,8 +116,11 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNam
                 target,
                 isReadOnly);
         defined.get(Translator.EXTENSION).map().forEach((field, value) -> volume.put(field, value.plain()));
-        if ("replicated".equals(volume.get("kind")) && users(source).size() > 1) {
-            throw mount.fault("only one service can mount the replicated volume " + source);
+        String kind = String.valueOf(volume.get("kind"));
+        // A network volume that two services only read is the content of a CID.
+        boolean hasOneUser = kind.equals("replicated") || (kind.equals("network") && !isReadOnly);
+        if (hasOneUser && users(source).size() > 1) {
+            throw mount.fault("only one service can mount the %s volume %s".formatted(kind, source));
         }
         boolean isPerReplica = draft.service.get("deploy", "mode").text().equals("global")
                 || draft.service.get(Translator.EXTENSION, "stateful").isTrue();
@@ -147,7 +150,8 @@ record MountFields(Draft draft, ProjectFiles files, ValueNames values, VolumeNam
                 .filter(user -> !user.equals(draft.name))
                 .map(Translator::label)
                 .collect(Collectors.toSet());
-        Optional<VolumeName> earlier = names.earlier(project, wanted, given, isNamed, others);
+        boolean staysShared = !others.isEmpty() && "local".equals(volume.get("kind")) && !volume.containsKey("shared");
+        Optional<VolumeName> earlier = names.earlier(project, wanted, given, isNamed, others, staysShared);
         if (earlier.isPresent()) {
             throw mount.fault(("the service would start without the data of %s. Keep that volume's service name and"
                             + " driver; or undeploy, and copy it with `volume export %1$s FILE` and"

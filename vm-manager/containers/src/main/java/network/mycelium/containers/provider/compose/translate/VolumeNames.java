@@ -81,8 +81,14 @@ public record VolumeNames(Set<String> stored, Collection<Deployment> deployed, P
     ///
     /// @param source the key, or its `name`
     /// @param others the other services that mount the key. Each may have a volume of its own
+    /// @param staysShared whether those may still mount the key's shared volume
     Optional<VolumeName> earlier(
-            String project, VolumeName wanted, String source, boolean isNamed, Set<String> others) {
+            String project,
+            VolumeName wanted,
+            String source,
+            boolean isNamed,
+            Set<String> others,
+            boolean staysShared) {
         List<VolumeName> all = stored.stream()
                 .sorted()
                 .flatMap(one -> VolumeName.parse(one).stream())
@@ -106,7 +112,7 @@ public record VolumeNames(Set<String> stored, Collection<Deployment> deployed, P
                             .filter(owner -> owner.equals(namespace)
                                     || (owner.equals(Volume.GLOBAL) && isNamed && !isTenant.test(namespace)))
                             .isPresent();
-                    return isMeant && wanted.sharedIn().isEmpty() && others.isEmpty();
+                    return isMeant && wanted.sharedIn().isEmpty() && !staysShared;
                 })
                 .findFirst();
     }

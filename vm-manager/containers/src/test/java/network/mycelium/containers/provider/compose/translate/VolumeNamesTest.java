@@ -75,6 +75,16 @@ class VolumeNamesTest {
                 .hasMessageContaining("without the data of " + full(stored));
     }
 
+    @ParameterizedTest
+    @CsvSource({"kind: network, only one service", "shared: false, without the data of shop.shared.volumes_data"})
+    void two_services_do_not_leave_the_volume_that_they_shared(String change, String refusal) {
+        var project = new TestProject("""
+                {services: {web: {image: a, volumes: ['data:/d']}, dump: {image: a, volumes: ['data:/d:ro']}},
+                 volumes: {data: {x-mycelium: {%s}}}}""".formatted(change));
+        project.volumes.add(full("shop/data"));
+        assertThatThrownBy(() -> mounted(project)).hasMessageContaining(refusal);
+    }
+
     @Test
     void a_volume_that_exists_or_another_services_or_projects_is_no_obstacle() {
         assertThat(mounted(project("driver: replicated", "shop/data web.shop_data", "")))

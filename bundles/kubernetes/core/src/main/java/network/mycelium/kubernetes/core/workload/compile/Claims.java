@@ -157,7 +157,7 @@ public final class Claims {
                     .findings()
                     .block(
                             UNAVAILABLE,
-                            "persistentvolumeclaim \"%s\" belongs to %s, and no other workload can mount it"
+                            "persistentvolumeclaim \"%s\" belongs to %s, and no other workload can mount it; keep that name, or move the data to a new claim with `volume export` and `volume import`"
                                     .formatted(name, user));
         }
         return isReplicated(claim)
