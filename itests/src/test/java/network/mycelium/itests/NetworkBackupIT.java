@@ -35,6 +35,15 @@ class NetworkBackupIT {
             spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
             """;
 
+    private static final String PROJECT = """
+            name: p
+            services:
+              app: {image: busybox, command: [sleep, "100000"], volumes: ["files:/files", "own:/own", "%1$s:/in"]}
+              web: {image: busybox, command: [sleep, "100000"], volumes: ["files:/files"]}
+              reader: {image: busybox, command: [sleep, "100000"], volumes: ["%1$s:/in:ro"]}
+            volumes: {files: {}, own: {}}
+            """;
+
     @TempDir
     Path temp;
 
@@ -141,6 +150,47 @@ class NetworkBackupIT {
                             restored.ok(
                                     "mycelium vm export shop disk >/dev/null; dd if=disk bs=4096 skip=3000 count=1 status=none | head -1"))
                     .isEqualTo("three");
+        }
+    }
+
+    @Test
+    void an_undeployed_project_returns_and_volumes_without_a_backup_are_named() throws Exception {
+        try (var network = new ContainerNetwork(temp, 2)) {
+            HostShell founder = shell(network, 0);
+            Path path = Files.createDirectory(temp.resolve("in"));
+            for (NodeProcess node : network.nodes) {
+                Files.writeString(node.home.resolve("config/container-paths"), path + "\n");
+            }
+            Files.writeString(temp.resolve("compose.yaml"), PROJECT.formatted(path));
+            network.push("busybox");
+            TestNetwork.direct(network.nodes.getFirst(), "spores");
+            founder.ok("mycelium node maintenance 30");
+            shell(network, 1).awaitAnswer("T", "network", "nodes");
+            founder.ok("mycelium deploy -f compose.yaml --wait 300");
+            in(founder, "app.p", "echo one >/files/file; echo two >/own/file");
+            founder.ok("mycelium undeploy -f compose.yaml");
+            founder.ok(SCHEDULE);
+            founder.awaitAnswer("containers/volume/p.shared.volumes_files", "backup", "list");
+            deploy(network, "late" + SLEEP + " --volume data:/data");
+            deploy(network, "mirror" + SLEEP + " --volume data:/data:replicated,size=1G");
+            founder.ok("mycelium node maintenance off; mycelium backup run");
+            network.cutPower(0);
+            network.cutPower(1);
+
+            var restored = new HostShell(network.laboratory.add(), temp.resolve("restored"), temp);
+            assertThat(restored.ok(RESTORE))
+                    .contains("`volume choose late_data founder --empty`", "`volume choose %s founder`".formatted(path))
+                    .doesNotContain("p.shared");
+            assertThat(restored.ok("mycelium volume list p.shared.volumes_files"))
+                    .containsPattern("founder +current")
+                    .containsPattern("node1 +lost");
+            assertThat(restored.refused("mycelium deploy -f compose.yaml")).contains("`volume choose app.p founder`");
+            restored.ok("mycelium volume choose %s founder --yes".formatted(path));
+            restored.ok("mycelium deploy -f compose.yaml --wait 300");
+            assertThat(in(restored, "app.p", "cat /files/file /own/file")).isEqualTo("one\ntwo");
+            assertThat(in(restored, "web.p", "cat /files/file")).isEqualTo("one");
+            restored.ok("mycelium volume choose late_data founder --empty --yes");
+            restored.awaitAnswer("/data", "container", "exec", "late", "--", "ls", "-d", "/data");
         }
     }
 

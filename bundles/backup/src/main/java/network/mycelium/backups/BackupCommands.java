@@ -121,10 +121,13 @@ public final class BackupCommands implements CommandGroup {
                                 .runs(a -> list(a.option("NAME", ""))),
                         Command.named("restore", "Restore a volume or a VM's disk on this node, beside the live one")
                                 .argument("[NAME]", "A volume, a VM, or an item of `backup list`")
-                                .option("--at TIME", TIME, "Use the last backup that began by then")
+                                .option(
+                                        "--at TIME",
+                                        TIME,
+                                        "Use the last backup that began by then; with --all, of damaged items")
                                 .option("--all", "Wait for the data of a network that `mycelium restore` began")
                                 .example("db_data --at 2026-12-24T03:00:00Z")
-                                .runs(a -> a.has("--all") ? restoreAll() : restore(a)),
+                                .runs(a -> a.has("--all") ? restoreAll(until(a)) : restore(a)),
                         withTarget(Command.named("extract", "Create a node home from a network's backup"))
                                 .details("This is the first step of `mycelium restore --from`.")
                                 .requiredOption("--into DIRECTORY", PATH, "The new home, which is empty or missing")
@@ -182,9 +185,9 @@ public final class BackupCommands implements CommandGroup {
         NodeBackups node = operator();
         Target target = target(a);
         Restic restic = Restic.of(target, home);
-        String notes = new TargetCheck(restic, home, node.schedules().find()).confirm(a.has("--create"));
+        String notes = new TargetCheck(restic, home, node.schedules().find()).prepare(a.has("--create"));
         var schedule = new Schedule(
-                restic.prepare(),
+                restic.admitNodes(),
                 a.duration("--every"),
                 a.get(AT, Duration.class),
                 a.get("--keep", Retention.class),
@@ -284,28 +287,39 @@ public final class BackupCommands implements CommandGroup {
         BackupPart part = node().part(item.component())
                 .orElseThrow(() -> new IllegalArgumentException(
                         "%s requires the component %s on this node.".formatted(item.item(), item.component())));
+        var sources = new ItemSources(
+                earlier -> "backup restore %s --at %s".formatted(name, HomeRestore.seconds(earlier.time())));
         return "Restored the backup of %s. %s"
-                .formatted(HomeRestore.seconds(item.time()), part.restoreBeside(item.stored(restic)));
+                .formatted(
+                        HomeRestore.seconds(item.time()),
+                        part.restoreBeside(sources.stored(item, restic, schedule.series())));
     }
 
-    private String restoreAll() throws IOException, InterruptedException, CommandException {
-        var deadline = ProgressDeadline.loadAdjusted(RESTORE_TIMEOUT);
+    private String restoreAll(Instant until) throws IOException, InterruptedException, CommandException {
+        var opening = ProgressDeadline.loadAdjusted(RESTORE_TIMEOUT);
         while (backups == null
                 && Files.exists(home.resolve(RestorePlan.FILE))
-                && deadline.sleep(Duration.ofSeconds(1))) {
+                && opening.sleep(Duration.ofSeconds(1))) {
             // The node is still opening its network.
         }
-        List<Problem> problems = node().continueRestore();
-        while (node().restore().isHolding() && deadline.sleep(Duration.ofSeconds(2))) {
-            problems = node().continueRestore();
+        DataRestore restore = node().restore();
+        node().retryRestore(until);
+        List<Problem> problems = restore.await(node()::continueRestore, ProgressDeadline.loadAdjusted(RESTORE_TIMEOUT));
+        String missing;
+        try {
+            missing = restore.missing().stream().map(line -> line + "\n").collect(Collectors.joining());
+        } catch (IOException e) {
+            missing = "The data that no backup has cannot be listed: %s\n".formatted(e.getMessage());
         }
         if (!problems.isEmpty()) {
             throw new CommandException(
                     1,
-                    problems.stream().map(Problem::problem).collect(Collectors.joining("\n"))
-                            + "\nThe node keeps trying. `node health` shows what is missing.");
+                    missing
+                            + problems.stream().map(Problem::problem).collect(Collectors.joining("\n"))
+                            + (restore.isStuck(problems) ? "\n" : "\nThe node keeps trying. ")
+                            + "`node health` shows what is missing.");
         }
-        return "No data is left to restore. Add the other hosts with `invite` and `join`.";
+        return missing + "No data is left to restore. Add the other hosts with `invite` and `join`.";
     }
 
     private String extract(Arguments a) throws IOException {

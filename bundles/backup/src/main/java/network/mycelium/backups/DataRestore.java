@@ -5,10 +5,14 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -17,13 +21,27 @@ import network.mycelium.backups.RestorePlan.Pending;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.Member;
 import network.mycelium.node.backup.BackupPart;
+import network.mycelium.node.health.HealthCheck.Problem;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// The second step of restoring a network: the first node gives each component its data. It continues after a restart.
 /// One thread at a time.
 ///
 /// @param parts gives those that are registered now
-record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<BackupPart>> parts) {
+record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<BackupPart>> parts, ItemSources sources) {
     private static final Logger LOG = System.getLogger(DataRestore.class.getName());
+    private static final Duration PAUSE = Duration.ofSeconds(2);
+    /// More reasons than a restore passes through. One with a time in its text is new at each attempt.
+    private static final int STAGES = 16;
+
+    DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<BackupPart>> parts) {
+        this(
+                home,
+                nodes,
+                schedules,
+                parts,
+                new ItemSources(earlier -> "backup restore --all --at " + HomeRestore.seconds(earlier.time())));
+    }
 
     boolean isPending() {
         return Files.exists(home.resolve(RestorePlan.FILE));
@@ -56,8 +74,11 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
         }
         for (BackupPart part : present) {
             List<Pending> items = left.get(part.component());
-            Map<String, String> failed =
-                    restore(part, items.stream().map(one -> one.stored(restic)).toList());
+            Map<String, String> failed = restore(
+                    part,
+                    items.stream()
+                            .map(one -> sources.stored(one, restic, plan.series()))
+                            .toList());
             failed.forEach((name, why) -> failures.put(part.component() + "/" + name, why));
             left.put(
                     part.component(),
@@ -75,6 +96,66 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
             AtomicFiles.delete(home.resolve(RestorePlan.FILE));
         }
         return failures;
+    }
+
+    /// One call of [#proceed], under the caller's lock.
+    interface Attempt {
+        /// @return what is still wrong
+        List<Problem> run() throws InterruptedException;
+    }
+
+    /// Repeats an attempt while workloads wait. One that fetched data, or failed in a new way, renews the deadline.
+    ///
+    /// @return what is still wrong
+    List<Problem> await(Attempt attempt, ProgressDeadline deadline) throws InterruptedException {
+        Set<List<Problem>> seen = new HashSet<>();
+        long most = 0;
+        while (true) {
+            long before = sources.bytes();
+            List<Problem> problems = attempt.run();
+            long fetched = sources.bytes() - before;
+            // The same download with the same failure is no progress.
+            if ((seen.size() < STAGES && seen.add(problems)) || fetched > most) {
+                deadline.progressed();
+            }
+            most = Math.max(most, fetched);
+            if (!isHolding() || isStuck(problems) || !deadline.sleep(PAUSE)) {
+                return problems;
+            }
+        }
+    }
+
+    /// Whether only damaged items are left, so that no retry can help.
+    boolean isStuck(List<Problem> problems) {
+        return !problems.isEmpty() && problems.stream().allMatch(one -> sources.isDamage(one.problem()));
+    }
+
+    /// Replaces the damaged items by their last backups that began by then.
+    void useEarlier(Instant time) throws IOException {
+        RestorePlan plan = RestorePlan.read(home);
+        Catalog history = Restic.of(plan.target(), home).catalog().history(plan.series());
+        plan.with(history.until(time), sources::isDamaged).write(home);
+    }
+
+    /// What workloads wait for, and no backup has.
+    List<String> missing() throws IOException {
+        Optional<Schedule> schedule = schedules.find();
+        if (isHolding() || schedule.isEmpty()) {
+            return List.of();
+        }
+        Catalog history = Restic.of(schedule.get().target(), home)
+                .catalog()
+                .history(schedule.get().series());
+        List<String> missing = new ArrayList<>();
+        for (BackupPart part : parts.get()) {
+            List<String> stored = history.newest().values().stream()
+                    .map(one -> Pending.of(one, true))
+                    .filter(one -> one.component().equals(part.component()))
+                    .map(Pending::name)
+                    .toList();
+            missing.addAll(part.missing(stored, nodes.self().name()));
+        }
+        return missing;
     }
 
     /// One component's failure does not keep the workloads of the others waiting, unless they depend on it.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
@@ -297,27 +298,42 @@ public final class NodeBackups implements HealthCheck, MetricSource {
     List<Problem> continueRestore() throws InterruptedException {
         working.lockInterruptibly();
         try {
-            List<Problem> found = new ArrayList<>();
+            Map<String, String> reasons = new TreeMap<>();
             try {
                 if (restore.isPending()) {
                     loadComponents();
-                    restore.proceed()
-                            .forEach(
-                                    (item, why) -> found.add(
-                                            new Problem(
-                                                    "%s is not restored: %s".formatted(item, why),
-                                                    "fix the cause, and the node retries; `backup restore` with --at takes an earlier backup")));
+                    restore.proceed().forEach((item, why) -> reasons.put(item + " is not restored", why));
                 }
             } catch (IOException | ComponentException | RuntimeException e) {
-                found.add(new Problem(
-                        "the network is not restored yet: " + BackupRun.reason(e), "fix the cause; the node retries"));
+                reasons.put("the network is not restored yet", BackupRun.reason(e));
             }
-            restoreProblems = found;
-            restoreAt = Instant.now().plus(RETRY.delay(restoreFailures++ / 4));
-            return found;
+            restoreProblems = reasons.entrySet().stream()
+                    .map(one -> new Problem(
+                            one.getKey() + ": " + one.getValue(),
+                            restore.sources().isDamage(one.getValue())
+                                    ? "take an earlier backup, or repair the repository and run `backup restore --all`"
+                                    : "fix the cause; the node retries"))
+                    .toList();
+            restoreAt = restore.isStuck(restoreProblems)
+                    ? Instant.MAX
+                    : Instant.now().plus(RETRY.delay(restoreFailures++ / 4));
+            return restoreProblems;
         } finally {
             working.unlock();
             loop.wake();
+        }
+    }
+
+    /// Lets the next attempt read damaged items again, from their last backups that began by then.
+    void retryRestore(Instant until) throws IOException, InterruptedException {
+        working.lockInterruptibly();
+        try {
+            if (restore.isPending() && until.isBefore(Instant.MAX)) {
+                restore.useEarlier(until);
+            }
+            restore.sources().forgetDamage();
+        } finally {
+            working.unlock();
         }
     }
 

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.mycelium.files.BackupMarks;
 import network.mycelium.node.backup.Backup;
 import network.mycelium.node.command.JsonText;
@@ -72,6 +73,12 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
         return says(failure, "repository is already locked");
     }
 
+    /// Whether restic read data that is not what it wrote.
+    static boolean isDamaged(IOException failure) {
+        return Stream.of("ciphertext verification failed", "invalid data returned", "not found in repository")
+                .anyMatch(text -> says(failure, text));
+    }
+
     /// @throws IOException unless restic opens the repository
     void check() throws IOException {
         if (target.directory()
@@ -96,13 +103,14 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
         }
     }
 
-    /// Creates the repository if there is none, and lets the nodes' password open it too.
+    void create() throws IOException {
+        run("", List.of("init"));
+    }
+
+    /// Lets the nodes' password open the repository too.
     ///
     /// @return the target with that password
-    Target prepare() throws IOException {
-        if (!exists()) {
-            run("", List.of("init"));
-        }
+    Target admitNodes() throws IOException {
         Target forNodes = target.forNodes();
         try {
             return with(forNodes).hinted();

@@ -33,6 +33,12 @@ final class ResticProcess implements Closeable {
     private static final int ERROR_LINES = 6;
     private static final String RETRY = "returned error, retrying";
 
+    /// restic reads this file first. Since 0.17 it retries that for 15 minutes, also for a missing bucket or a wrong
+    /// key.
+    private static final String CONFIG = "(<config/";
+
+    private static final int CONFIG_RETRIES = 3;
+
     /// A function or its source line in the stack trace that follows some errors.
     private static final Pattern STACK_FRAME = Pattern.compile("\\t.*:\\d+|[\\w./-]+\\.[\\w.()*]+");
 
@@ -78,10 +84,14 @@ final class ResticProcess implements Closeable {
     }
 
     private void readErrors() {
+        int retries = 0;
         try (var lines = process.errorReader(UTF_8)) {
             for (String line; (line = lines.readLine()) != null; ) {
                 if (line.contains(RETRY)) {
                     errors.removeIf(earlier -> earlier.contains(RETRY));
+                    if (line.contains(CONFIG) && ++retries == CONFIG_RETRIES) {
+                        process.toHandle().destroyForcibly();
+                    }
                 }
                 if (!line.isBlank() && !STACK_FRAME.matcher(line).matches()) {
                     errors.add(line.strip());

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.backup.BackupPart;
 import network.mycelium.node.command.Json;
@@ -35,9 +36,12 @@ record RestorePlan(Target target, String series, boolean begun, List<Pending> it
             return item.substring(0, item.indexOf('/'));
         }
 
-        BackupPart.Stored stored(Restic restic) {
-            return new BackupPart.Stored(
-                    item.substring(item.indexOf('/') + 1), time, current, () -> restic.open(snapshot, item));
+        String name() {
+            return item.substring(item.indexOf('/') + 1);
+        }
+
+        BackupPart.Stored stored(BackupPart.Source content) {
+            return new BackupPart.Stored(name(), time, current, content);
         }
     }
 
@@ -62,6 +66,20 @@ record RestorePlan(Target target, String series, boolean begun, List<Pending> it
 
     RestorePlan begunWith(List<Pending> left) {
         return new RestorePlan(target, series, true, left);
+    }
+
+    /// With the selected items as a catalog has them, if it does.
+    RestorePlan with(Catalog earlier, Predicate<Pending> which) {
+        Map<String, Snapshot> newest = earlier.newest();
+        return new RestorePlan(
+                target,
+                series,
+                begun,
+                items.stream()
+                        .map(one -> which.test(one) && newest.containsKey(one.item)
+                                ? Pending.of(newest.get(one.item), one.current)
+                                : one)
+                        .toList());
     }
 
     byte[] bytes() {

@@ -10,8 +10,10 @@ import network.mycelium.node.command.UsageException;
 ///
 /// @param before the present schedule
 record TargetCheck(Restic restic, Path home, Optional<Schedule> before) {
+    /// Creates the repository if there is none.
+    ///
     /// @return lines for the operator, each with its line break
-    String confirm(boolean creates) throws IOException {
+    String prepare(boolean creates) throws IOException {
         Target target = restic.target();
         if (target.directory().filter(one -> one.startsWith(home)).isPresent()) {
             throw new UsageException("%s is in the node home, and would be lost with it.".formatted(target));
@@ -33,6 +35,7 @@ record TargetCheck(Restic restic, Path home, Optional<Schedule> before) {
                                             ? "The repository at %s is missing or unreachable.".formatted(target)
                                             : local));
         }
+        restic.create();
         return "Created a repository at %s.\n".formatted(target);
     }
 

@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.backups.RestorePlan.Pending;
@@ -27,6 +29,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.backup.BackupPart;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.health.HealthCheck.Problem;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +162,23 @@ class DataRestoreTest {
         assertThat(restore.proceed()).isEmpty();
 
         assertThat(restored).containsExactly("keys", "b", "a");
+    }
+
+    @Test
+    void the_wait_outlasts_its_timeout_while_the_restore_gets_further_and_ends_when_it_does_not() throws Exception {
+        var nanos = new AtomicLong();
+        Iterator<String> stages =
+                List.of("no spore", "no containers", "no containers", "unseen").iterator();
+
+        List<Problem> problems = restore.await(
+                () -> {
+                    nanos.addAndGet(Duration.ofMinutes(4).toNanos());
+                    return List.of(new Problem(stages.next(), "wait"));
+                },
+                new ProgressDeadline(Duration.ofMinutes(3), () -> 0, nanos::get));
+
+        assertThat(problems).extracting(Problem::problem).containsExactly("no containers");
+        assertThat(stages.next()).isEqualTo("unseen");
     }
 
     @Test

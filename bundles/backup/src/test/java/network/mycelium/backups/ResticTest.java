@@ -41,7 +41,8 @@ class ResticTest {
                 Stream.of(System.getenv("PATH").split(":")).anyMatch(bin -> Files.exists(Path.of(bin, "restic"))),
                 "restic is missing; scripts/test-needs installs it");
         Restic restic = Restic.of(target, temp);
-        return restic.with(restic.prepare());
+        restic.create();
+        return restic.with(restic.admitNodes());
     }
 
     private static BackupRun run(Restic restic, int second) {
@@ -66,17 +67,19 @@ class ResticTest {
         Path home = Files.createDirectory(temp.resolve("home"));
         var schedule =
                 new Schedule(target, Duration.ofDays(1), Duration.ZERO, Retention.parse("last=1"), "s", Instant.EPOCH);
-        assertThat(new TargetCheck(restic, home, Optional.of(schedule)).confirm(false))
+        assertThat(new TargetCheck(restic, home, Optional.of(schedule)).prepare(false))
                 .contains("same file system");
 
         Files.move(temp.resolve("repository"), temp.resolve("unmounted"));
         assertThatThrownBy(restic::check).hasMessageContaining("Mount the target");
-        assertThatThrownBy(() -> new TargetCheck(restic, home, Optional.of(schedule)).confirm(false))
+        assertThatThrownBy(() -> new TargetCheck(restic, home, Optional.of(schedule)).prepare(false))
                 .hasMessageContaining("is missing or unreachable");
         var first = new TargetCheck(restic, home, Optional.empty());
-        assertThatThrownBy(() -> first.confirm(false)).hasMessageContaining("same file system");
-        assertThat(first.confirm(true)).startsWith("Created a repository");
-        assertThat(new TargetCheck(restic, Path.of("/proc"), Optional.empty()).confirm(false))
+        assertThatThrownBy(() -> first.prepare(false)).hasMessageContaining("same file system");
+        assertThat(first.prepare(true)).startsWith("Created a repository");
+        restic.check();
+        Files.move(temp.resolve("repository"), temp.resolve("created"));
+        assertThat(new TargetCheck(restic, Path.of("/proc"), Optional.empty()).prepare(false))
                 .startsWith("Created a repository");
     }
 
@@ -105,7 +108,20 @@ class ResticTest {
     void a_missing_restic_is_named_with_its_remedy() {
         var restic = new Restic(temp.resolve("restic").toString(), target, temp, InstantSource.system());
 
-        assertThatThrownBy(restic::prepare).hasMessageContaining("apt-get install restic");
+        assertThatThrownBy(restic::exists).hasMessageContaining("apt-get install restic");
+    }
+
+    @Test
+    void a_restic_that_keeps_retrying_to_open_the_repository_is_ended_with_its_reason() throws IOException {
+        Path program = Files.writeString(temp.resolve("retrying"), """
+                #!/bin/sh
+                for i in 1 2 3; do echo "Stat(<config/>) returned error, retrying after $i: no such bucket" >&2; done
+                exec sleep 900
+                """);
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+
+        assertThatThrownBy(new Restic(program.toString(), target, temp, InstantSource.system())::catalog)
+                .hasMessageContaining("no such bucket");
     }
 
     @Test
@@ -116,6 +132,7 @@ class ResticTest {
             throw new IOException("the disk has failed");
         });
 
+        run(restic, 0).store(List.of(new Item("c/v", out -> out.write(7))), List.of());
         var outcome = run(restic, 1).store(List.of(failing, new Item("c/v", out -> out.write(noise()))), List.of());
 
         assertThat(outcome.failures()).isEqualTo(Map.of("c/failing", "the disk has failed"));
@@ -131,10 +148,21 @@ class ResticTest {
             Files.delete(pack);
             Files.write(pack, bytes);
         }
-        try (InputStream in = restic.open(newest.get("c/v").id(), "c/v")) {
-            assertThatThrownBy(in::readAllBytes).hasMessageStartingWith("restic: ");
+        var sources = new ItemSources(earlier -> "take " + earlier.time());
+        var plan = new RestorePlan(target, "s", true, List.of(RestorePlan.Pending.of(newest.get("c/v"), true)));
+        var damaged = sources.stored(plan.items().getFirst(), restic, "s").content();
+        try (InputStream in = damaged.open()) {
+            assertThatThrownBy(in::readAllBytes).hasMessageContainingAll("is damaged", "`take " + Instant.EPOCH);
         }
-        assertThatThrownBy(restic.with(new Target(target.location(), Map.of(), "another"))::prepare)
+        // Without another download.
+        assertThatThrownBy(damaged::open).hasMessageContaining("is damaged");
+        var earlier = plan.with(restic.catalog().until(Instant.EPOCH), sources::isDamaged);
+        try (InputStream in = sources.stored(earlier.items().getFirst(), restic, "s")
+                .content()
+                .open()) {
+            assertThat(in).hasBinaryContent(new byte[] {7});
+        }
+        assertThatThrownBy(restic.with(new Target(target.location(), Map.of(), "another"))::exists)
                 .hasMessageContaining("another passphrase");
     }
 

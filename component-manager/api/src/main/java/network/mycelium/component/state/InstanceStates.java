@@ -70,6 +70,16 @@ public interface InstanceStates {
     /// @throws RefusedException if the instance is not directed, or the node cannot take the replica
     void choose(String key, int replica, String peer, boolean empty) throws RefusedException;
 
+    /// Records an operator's decision about data that no directive can carry. No copy is deleted.
+    ///
+    /// @param key that of an instance that is not directed, or the name of [SharedData], whose replica is 0. Then
+    ///     [#bindings] takes that name too. The binding of a shared volume follows the instances that mount it
+    /// @param empty whether the data starts empty; otherwise it is that node's copy
+    /// @since 1.4
+    default void assign(String key, int replica, String peer, boolean empty) throws IOException {
+        throw new StateUnavailableException("this node records no choice without a directive");
+    }
+
     /// Calls the listener after a binding changed. It must not block.
     ///
     /// @return closing it removes the listener

@@ -1,7 +1,7 @@
 /// Where the volumes and disks of instances are, and which copy is current. The entry point is
 /// [InstanceStates][network.mycelium.component.state.InstanceStates].
 @Export
-@Version("1.3.0")
+@Version("1.4.0")
 package network.mycelium.component.state;
 
 import org.osgi.annotation.bundle.Export;

@@ -61,6 +61,16 @@ public interface BackupPart {
     /// @throws IOException if none is
     Map<String, String> restore(List<Stored> items, String node) throws IOException, InterruptedException;
 
+    /// The data that workloads wait for after [#restore], and that no backup has.
+    ///
+    /// @param stored the names of the items that backups have
+    /// @param node this node's name
+    /// @return a sentence for each, with the command that continues without it
+    /// @since 1.2
+    default List<String> missing(List<String> stored, String node) throws IOException {
+        return List.of();
+    }
+
     /// Restores one item on this node of a running network, beside the live data.
     ///
     /// @return where it is, and how to use it, for people

@@ -4,7 +4,7 @@
 /// Without a word of anybody a backup has the directories `config`, `state` and `data`. A directory in them that has a
 /// file `CACHEDIR.TAG` is a cache, which only a full backup has. One that has a file `.nobackup` is in none.
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 package network.mycelium.node.backup;
 
 import org.osgi.annotation.bundle.Export;

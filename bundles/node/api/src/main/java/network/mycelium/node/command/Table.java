@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /// @param single one record rather than a list of them
 public record Table(List<String> columns, List<List<Object>> rows, boolean single) {
     private static final int MAX_CELL = 100;
-    /// As the last of a table these columns are not cut: a reason ends with its cause, and an address is copied.
+    /// As the last of a table these columns are not cut: a reason ends with its cause, and a name is copied.
     private static final Set<String> UNCUT = Set.of(
             "address",
             "problem",
@@ -28,6 +28,7 @@ public record Table(List<String> columns, List<List<Object>> rows, boolean singl
             "why",
             "what",
             "outcome",
+            "items",
             "not followed",
             "not understood");
 

@@ -70,7 +70,7 @@ public final class InstancePlacement {
         groups = new DataGroups(instances, state);
         List<Directive> expanded =
                 instances.stream().flatMap(one -> Ordinals.expand(one).stream()).toList();
-        shared = new SharedDataNodes(expanded, state);
+        shared = new SharedDataNodes(expanded, state, living);
         expanded.forEach(one -> request(one, state));
         Predicate<PlacementRequest> isFirst =
                 wish -> !isMixed || wish.directive.spread().layout() == ReplicaLayout.SPREAD;

@@ -33,13 +33,17 @@ final class SharedDataNodes {
     private record User(Directive directive, SharedData data, List<Binding> bindings) {}
 
     private final StateView state;
+    /// The names of the reachable nodes, by their peer IDs.
+    private final Map<String, String> living = new HashMap<>();
+
     private final Map<String, Directive> directives = new HashMap<>();
     private final List<User> users = new ArrayList<>();
     private final Map<String, Map<SharedData, Set<String>>> found = new ConcurrentHashMap<>();
 
     /// @param instances with their ordinals expanded
-    SharedDataNodes(Collection<Directive> instances, StateView state) {
+    SharedDataNodes(Collection<Directive> instances, StateView state, Collection<LiveMember> living) {
         this.state = state;
+        living.forEach(one -> this.living.put(one.peer(), one.member().name()));
         for (Directive one : instances) {
             directives.put(one.key(), one);
             if (one.state().kind() != Directive.State.Kind.NONE) {
@@ -83,19 +87,49 @@ final class SharedDataNodes {
             Set<String> nodes = entry.getValue();
             if (!nodes.contains(peer) || (nodes.size() > 1 && !data.isPath())) {
                 String names = nodes.stream().map(state::name).sorted().collect(Collectors.joining(" and "));
-                return nodes.size() == 1 || data.isPath()
-                        ? "does not have the shared data %s, which is on %s".formatted(data.name(), names)
-                        : "may not have the current shared data %s, of which %s have copies"
-                                .formatted(data.name(), names);
+                if (nodes.size() > 1 && !data.isPath()) {
+                    return "may not have the current shared data %s, of which %s have copies%s"
+                            .formatted(data.name(), names, remedy(directive, data, peer));
+                }
+                return "does not have the shared data %s, which is on %s%s"
+                        .formatted(
+                                data.name(),
+                                names,
+                                living.keySet().containsAll(nodes) ? "" : remedy(directive, data, peer));
             }
         }
         return "";
+    }
+
+    /// The command by which the data continues on a node. A user that other data binds elsewhere has to be named.
+    private String remedy(Directive directive, SharedData data, String peer) {
+        String what = users.stream()
+                .filter(_ -> data.isPath() || state.chosen(data.name()).isPresent())
+                .filter(user -> data.overlaps(user.data.name()) && !isOwn(directive, user.directive.key()))
+                .filter(user -> user.bindings.stream()
+                        .anyMatch(one -> !living.containsKey(one.owner())
+                                && nodes(directive).get(data).contains(one.owner())))
+                .map(user -> user.directive.instance())
+                .findFirst()
+                .orElse(data.name());
+        String command = "`volume choose %s %s`".formatted(what, living.getOrDefault(peer, peer));
+        if (data.isPath()) {
+            return " (copy the files, and run %s)".formatted(command);
+        }
+        boolean hasCopy = state.stored()
+                .anyMatch(one -> one.peer().equals(peer) && one.copy().name().equals(data.name()));
+        return (hasCopy ? " (%s continues with its copy)" : " (import the data and run %s, or add --empty)")
+                .formatted(command);
     }
 
     private Set<String> ofVolume(Directive directive, SharedData data) {
         Set<String> owners = owners(directive, data, _ -> true);
         if (!owners.isEmpty()) {
             return owners;
+        }
+        Optional<Binding> chosen = state.chosen(data.name());
+        if (chosen.isPresent()) {
+            return Set.of(chosen.get().owner());
         }
         Set<String> holders = state.stored()
                 .filter(one -> one.copy().name().equals(data.name()))
@@ -127,6 +161,9 @@ final class SharedDataNodes {
         }
         if (nodes.isEmpty()) {
             nodes = lastUsed(used);
+        }
+        if (nodes.isEmpty()) {
+            state.chosenFor(data).forEach(nodes::add);
         }
         if (nodes.isEmpty() && data.pins()) {
             // A reader that other data pins cannot follow its writer.

@@ -126,6 +126,11 @@ public final class NetworkStates implements InstanceStates {
     }
 
     @Override
+    public void assign(String key, int replica, String peer, boolean empty) throws IOException {
+        change(() -> ledger.ownership().assign(key, replica, peer, empty));
+    }
+
+    @Override
     public AutoCloseable listen(Runnable listener) {
         return ledger.listen(listener);
     }

@@ -102,6 +102,7 @@ final class OwnInventory {
                 boolean isListed = before.stream().anyMatch(one -> isSameReplica(one, binding));
                 boolean isNeeded = binding.involves(ledger.self()) && directive != null;
                 if (isNeeded
+                        || (isListed && DataBindings.isOfData(key) && DataBindings.isNeeded(binding, view))
                         || (stored.contains(key) && (isListed || binding.involves(ledger.self())))
                         || (isListed && isStillNeeded(binding, directive != null, view))) {
                     kept.add(binding);

@@ -24,7 +24,7 @@ import network.mycelium.component.state.StateHolder;
 import network.mycelium.component.state.StateUnavailableException;
 
 /// This node's part in the ownership of data. Ownership leaves a node only by that node's own durable write, by a
-/// standby's fence, or by an operator's signature, so no partition yields two owners. Thread-safe.
+/// standby's fence, or by an operator's choice, so no partition yields two owners. Thread-safe.
 public final class Ownership {
     private final StateLedger ledger;
     private final OwnInventory inventory;
@@ -79,7 +79,19 @@ public final class Ownership {
                 bindExisting(directive, pin.get(), held.contains(directive.key()));
             }
         }
+        for (Binding update : DataBindings.updates(ledger.view(), instances, self)) {
+            write(update);
+        }
         inherited.retainAll(held);
+    }
+
+    /// See [InstanceStates#assign].
+    public synchronized void assign(String key, int replica, String peer, boolean empty) throws IOException {
+        requireSynced();
+        if (directives.containsKey(key)) {
+            throw new StateUnavailableException(key + " is still directed; run the command again");
+        }
+        write(DataBindings.next(ledger.view(), key, replica, peer, empty ? Start.EMPTY : Start.EXISTING));
     }
 
     private void list(NetworkView now) throws IOException {
@@ -250,10 +262,14 @@ public final class Ownership {
                 : acquire(directive).exported();
     }
 
-    private Directive directed(String key) throws StateUnavailableException {
+    private void requireSynced() throws StateUnavailableException {
         if (network == null || !network.settled()) {
             throw new StateUnavailableException("this node has not yet synced the location of the data");
         }
+    }
+
+    private Directive directed(String key) throws StateUnavailableException {
+        requireSynced();
         Directive directive = directives.get(key);
         if (directive == null) {
             throw new StateUnavailableException(key + " is not directed");

@@ -16,6 +16,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.State.Kind;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.state.InstanceStates.Role;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateCopy;
 
@@ -92,6 +93,19 @@ public final class StateView {
         return List.copyOf(bindings.getOrDefault(key, Map.of()).values());
     }
 
+    /// Where an operator said that shared data is, or where its users have had it since.
+    public Optional<Binding> chosen(String name) {
+        return recorded(name).stream().findFirst();
+    }
+
+    /// The nodes that were chosen for a path, or for one above or below it.
+    public Stream<String> chosenFor(SharedData path) {
+        return bindings.keySet().stream()
+                .filter(path::overlaps)
+                .flatMap(name -> chosen(name).stream())
+                .map(Binding::owner);
+    }
+
     /// The bindings in effect, also of replicas that were scaled down, ordered by replica.
     public List<Binding> bindings(Directive directive) {
         List<Binding> all = merged(directive);
@@ -122,7 +136,25 @@ public final class StateView {
                 .homes()
                 .forEach(home -> all.merge(
                         home.replica(), Binding.of(directive.key(), home).renamed(newest), Binding::later));
+        if (directive.state().homes().isEmpty()) {
+            all.computeIfPresent(0, (_, left) -> withSharedVolumes(directive, left));
+        }
         return List.copyOf(all.values());
+    }
+
+    /// A lost node never drops its bindings. An instance that is directed again, and has no data but shared volumes,
+    /// follows these instead.
+    private Binding withSharedVolumes(Directive directive, Binding left) {
+        List<String> volumes = DataBindings.volumes(directive);
+        return volumes.stream()
+                .flatMap(name -> chosen(name).stream())
+                .findFirst()
+                .filter(chosen -> !chosen.owner().equals(left.owner()))
+                .filter(_ -> stored().map(Stored::copy)
+                        .filter(copy -> copy.key().equals(directive.key()) && copy.use() == StateCopy.Use.PRIMARY)
+                        .allMatch(copy -> volumes.contains(copy.name())))
+                .map(chosen -> DataBindings.next(this, directive.key(), 0, chosen.owner(), Start.NEW))
+                .orElse(left);
     }
 
     /// Empty if the instance may run anywhere. One that runs on all nodes has no replica that could move.
@@ -193,6 +225,13 @@ public final class StateView {
         return inventory == null || inventory.name().isEmpty() ? peer : inventory.name();
     }
 
+    private List<Binding> undirected(StateCopy copy) {
+        return chosen(copy.name())
+                .filter(_ -> !copy.name().startsWith("/"))
+                .map(List::of)
+                .orElseGet(() -> recorded(copy.key()));
+    }
+
     /// @param directive of the copy's instance, if there is one
     public Role role(String peer, StateCopy copy, Optional<Directive> directive) {
         if (copy.use() != StateCopy.Use.PRIMARY) {
@@ -203,7 +242,7 @@ public final class StateView {
                 default -> Role.RETAINED;
             };
         }
-        List<Binding> all = directive.map(this::bindings).orElseGet(() -> recorded(copy.key()));
+        List<Binding> all = directive.map(this::bindings).orElseGet(() -> undirected(copy));
         if (all.isEmpty()
                 || directive.filter(Directive::concernsAll).isPresent()
                 || all.stream().anyMatch(one -> one.owner().equals(peer))) {

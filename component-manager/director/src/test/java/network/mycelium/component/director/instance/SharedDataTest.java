@@ -16,9 +16,11 @@ import network.mycelium.component.Directive.State.Home;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Members;
+import network.mycelium.component.director.state.Binding;
 import network.mycelium.component.director.state.Inventory;
 import network.mycelium.component.director.state.StateLedger;
 import network.mycelium.component.director.state.StateView;
+import network.mycelium.component.state.InstanceStates.Role;
 import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateCopy;
@@ -105,6 +107,60 @@ class SharedDataTest {
         assertThat(possible(instance("new", "/srv"))).isEqualTo("1");
         assertThat(possible(instance("new", "shop_a"))).isEqualTo("2");
         assertThat(possible(instance("new", "shop_b"))).isEqualTo("012");
+    }
+
+    private static Binding bound(String key, int node, long generation) {
+        return new Binding(key, 0, generation, 0, 0, Members.id(node), List.of(), "", Start.EXISTING, false, false);
+    }
+
+    /// Node 7 is lost, and lists the data under the instance `old`.
+    private void lost(String name, Binding... chosen) {
+        var copy = new StateCopy("containers/old", "any", name, 0, 0, Instant.EPOCH, StateCopy.Use.PRIMARY);
+        List<Binding> frozen = List.of(bound("containers/old", 7, 0), bound("containers/peer", 7, 0));
+        inventories.add(new Inventory(Members.id(7), "node7", 1, frozen, Map.of("holder", List.of(copy))));
+        inventories.add(new Inventory(Members.id(0), "node0", 1, List.of(chosen), Map.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            shop_a  | false | import the data and run `volume choose shop_a node1`, or add --empty
+            shop_a  | true  | `volume choose shop_a node1` continues with its copy
+            /srv/db | false | copy the files, and run `volume choose /srv/db node1`
+            """)
+    void a_refusal_for_data_on_a_lost_node_names_the_command(String name, boolean isRestored, String remedy) {
+        lost(name);
+        if (isRestored) {
+            left(1, "containers/shop.shared.volumes", name, 1);
+        }
+        assertThat(Explanation.of(instance("new", name), directives, nodes, view())
+                        .objections())
+                .anyMatch(one -> one.startsWith("node1") && one.contains(remedy));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"new, shop_a, 2", "old, shop_a, 2", "peer, shop_a, 2", "new, shop_b, 012"})
+    void all_users_of_a_volume_follow_the_choice_of_another_node(String user, String mounts, String expected) {
+        lost("shop_a", bound("shop_a", 2, 1));
+        assertThat(possible(instance(user, mounts))).isEqualTo(expected);
+        assertThat(view().stored())
+                .allMatch(one -> view().role(one.peer(), one.copy(), Optional.empty()) == Role.STALE);
+    }
+
+    @Test
+    void a_user_with_other_data_on_the_lost_node_keeps_waiting_and_is_named() {
+        lost("old_own", bound("shop_a", 2, 1));
+        assertThat(possible(instance("old", "shop_a"))).isEmpty();
+        directives.add(instance("old", "shop_a"));
+        assertThat(Explanation.of(instance("new", "shop_a"), directives, nodes, view())
+                        .objections())
+                .anyMatch(one -> one.contains("`volume choose old node2`"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"old, /srv/db", "new, /srv/db/dumps", "new, /srv:ro"})
+    void all_users_of_a_path_follow_the_choice_of_another_node(String user, String mounts) {
+        lost("/srv/db", bound("/srv/db", 2, 1), bound("containers/old", 2, 1));
+        assertThat(possible(instance(user, mounts))).isEqualTo("2");
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Ordinals;
@@ -14,6 +15,7 @@ import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.backup.ItemName.Kind;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
+import network.mycelium.containers.provider.volume.UndeployedData;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
@@ -83,6 +85,15 @@ record DataOwners(
                         .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
                         .map(volume -> VolumeName.of(deployment, volume).toString()))
                 .toList();
+    }
+
+    /// Makes a volume that no deployment mounts the current one, once those of the same replica are here too.
+    void adopt(ItemName item, List<String> here) throws IOException {
+        if (VolumeName.parse(item.name())
+                .filter(name -> pinned.deployed(name.instance()).isEmpty())
+                .isPresent()) {
+            new UndeployedData(states, director).adopt(item.name(), OptionalInt.of(item.replica()), self, here);
+        }
     }
 
     /// As `volume choose`. No backup has a host path, so a replica with one waits for the operator.

@@ -20,6 +20,7 @@ import network.mycelium.containers.provider.backup.DataOwners.User;
 import network.mycelium.containers.provider.backup.ItemName.Kind;
 import network.mycelium.containers.provider.machine.DiskBackups;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.replicated.ReplicatedImports;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.node.backup.BackupPart.Stored;
@@ -78,7 +79,7 @@ record WorkloadRestore(
         }
     }
 
-    /// The data becomes a local volume, and then the first copy, as with `volume force`.
+    /// The data becomes a local volume, and then the first copy, as after an import.
     private void replicated(Stored item, String name) throws IOException {
         VolumeRecord record = copies.record(name);
         if (copies.has(name) || record.inSync().stream().anyMatch(owners::isOtherMember)) {
@@ -87,10 +88,8 @@ record WorkloadRestore(
         if (!store.names().contains(name)) {
             addVolume(item, name);
         }
-        long bytes = Files.size(store.image(name));
-        copies.replace(name, record, record.force(owners.self(), bytes, System.currentTimeMillis()));
-        // This node's copy follows the record.
-        copies.record(name);
+        VolumeName volume = VolumeName.parse(name).orElseThrow(() -> new IOException("invalid volume name " + name));
+        new ReplicatedImports(copies, store).switchTo(volume, Files.size(store.image(name)));
     }
 
     private void addVolume(Stored item, String name) throws IOException {
@@ -158,9 +157,10 @@ record WorkloadRestore(
         group.forEach(local -> local.users.forEach(user -> missing.addAll(owners.volumes(user))));
         group.forEach(local -> missing.remove(local.name.name()));
         store.names().forEach(missing::remove);
-        if (!missing.isEmpty()) {
+        // A replica that a lost node pins waits for `volume choose`, whatever this node has.
+        if (!missing.isEmpty() && !group.stream().allMatch(this::isOnLostNode)) {
             throw new IOException(
-                    "its deployment also mounts %s, which no backup has; `backup restore` and `volume choose` continue without that"
+                    "its deployment also mounts %s, which no backup has; `backup restore` and `volume restore` continue without that"
                             .formatted(String.join(", ", missing)));
         }
         Map<ItemName, Staging> staged = new LinkedHashMap<>();
@@ -182,8 +182,24 @@ record WorkloadRestore(
                 }
             }
         }
+        if (missing.isEmpty()) {
+            choose(group);
+        }
+    }
+
+    private boolean isOnLostNode(Local local) {
+        return local.users.stream()
+                .allMatch(user -> owners.owner(user, local.name.replica())
+                        .filter(peer -> !peer.equals(owners.self()))
+                        .isPresent());
+    }
+
+    private void choose(List<Local> group) throws IOException {
         Set<String> chosen = new HashSet<>();
         for (Local local : group) {
+            if (local.users.isEmpty() && local.name.kind() == Kind.VOLUME) {
+                owners.adopt(local.name, store.names());
+            }
             for (User user : local.users) {
                 if (chosen.add(user.instance().key())) {
                     owners.choose(user, local.name.replica());

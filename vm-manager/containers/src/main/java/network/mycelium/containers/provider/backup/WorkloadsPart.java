@@ -46,6 +46,7 @@ public final class WorkloadsPart implements BackupPart {
     private final Director director;
     private final Path scratch;
     private final WorkloadRestore restore;
+    private final MissingData missing;
 
     @Activate
     public WorkloadsPart(
@@ -69,13 +70,10 @@ public final class WorkloadsPart implements BackupPart {
         this.director = director;
         this.scratch = engine.home().resolve("backup");
         Folders.remove(scratch);
+        var owners = new DataOwners(director, states, pinned, identity, engine.node());
+        this.missing = new MissingData(volumes, copies, this.disks, owners);
         this.restore = new WorkloadRestore(
-                new ImageArchive(engine.images().store()),
-                store,
-                copies,
-                this.disks,
-                new DataOwners(director, states, pinned, identity, engine.node()),
-                scratch);
+                new ImageArchive(engine.images().store()), store, copies, this.disks, owners, scratch);
     }
 
     @Override
@@ -191,6 +189,11 @@ public final class WorkloadsPart implements BackupPart {
     @Override
     public Map<String, String> restore(List<Stored> items, String node) throws IOException {
         return restore.all(items, node);
+    }
+
+    @Override
+    public List<String> missing(List<String> stored, String node) throws IOException {
+        return missing.find(stored, node);
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.InstanceStates.Located;
@@ -24,12 +25,15 @@ import network.mycelium.node.command.Table;
 
 /// What `volume list` and `volume remove` do for host paths.
 record PathCommands(PathRecords records, PinnedVolumes pinned, InstanceStates states, String self) {
+    /// The state of any copy on a node that is no longer a member.
+    static final String LOST = "lost";
+
     private static final Shown UNMEASURED = new Shown("-", 0L);
 
     /// Adds a row for each path and node.
     ///
     /// @param instance empty for all
-    void list(String instance, Table table) {
+    void list(String instance, Table table, Predicate<String> isLost) {
         String keys = instance.isEmpty() ? ".*" : Pattern.quote(key(instance)) + "(\\.\\d+)?";
         Map<List<String>, Located> rows = new LinkedHashMap<>();
         states.copies().stream()
@@ -43,7 +47,7 @@ record PathCommands(PathRecords records, PinnedVolumes pinned, InstanceStates st
                 .forEach(one -> table.row(
                         one.copy().name(),
                         one.node(),
-                        one.role().name().toLowerCase(Locale.ROOT),
+                        isLost.test(one.peer()) ? LOST : one.role().name().toLowerCase(Locale.ROOT),
                         UNMEASURED,
                         UNMEASURED,
                         one.copy().modified().truncatedTo(ChronoUnit.SECONDS),
@@ -67,7 +71,8 @@ record PathCommands(PathRecords records, PinnedVolumes pinned, InstanceStates st
                 .toList();
         if (users.isEmpty()) {
             throw new IllegalArgumentException(
-                    "No deployment has written to %s on this node. See `volume list`.".formatted(path));
+                    "No deployment has written to %s on this node. See `volume list`; `volume choose` moves it from a lost node."
+                            .formatted(path));
         }
         for (String user : users) {
             if (isBoundHere(user)

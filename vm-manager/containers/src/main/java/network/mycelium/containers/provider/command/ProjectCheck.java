@@ -80,12 +80,7 @@ record ProjectCheck(Engine engine, Director director, DeploymentDirectives direc
         if (a.has("--dry-run")) {
             faults.forEach(warnings::add);
         } else if (!faults.isEmpty()) {
-            String text = String.join("\n", faults);
-            throw new IllegalArgumentException(text
-                    + (text.contains("shared data")
-                            ? "\nIf the node with that data is lost, deploy with `scale: 0`, and run `volume choose`."
-                            : "")
-                    + "\nNothing was deployed.");
+            throw new IllegalArgumentException(String.join("\n", faults) + "\nNothing was deployed.");
         }
         return documents;
     }

@@ -17,6 +17,7 @@ import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.containers.core.Mirroring;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.replicated.LostVolumes;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.provider.volume.VolumeArchives;
 import network.mycelium.containers.provider.volume.VolumeName;
@@ -73,6 +74,12 @@ record ReplicatedCommands(
                 && (copies.has(name) || located(name).findAny().isPresent());
     }
 
+    /// Whether a deployment has the volume, and no member a copy.
+    boolean isLost(String name) throws IOException {
+        return VolumeName.parse(name).flatMap(copies::declared).isPresent()
+                && new LostVolumes(copies, states.copies()).isLost(name, copies.record(name));
+    }
+
     /// An unreachable node cannot report that its copy has fallen behind, so the records decide.
     Stream<Row> rows() {
         List<Located> all = located().toList();
@@ -100,7 +107,7 @@ record ReplicatedCommands(
         });
     }
 
-    private void requireOperator() {
+    void requireOperator() {
         if (identity.member(self).filter(one -> one.access() == Access.FULL).isEmpty()) {
             throw new IllegalArgumentException("This changes a volume on all nodes. Run it on an operator's node.");
         }
@@ -179,16 +186,19 @@ record ReplicatedCommands(
 
     String remove(VolumeName name, boolean yes) throws IOException, CommandException {
         requireOperator();
-        if (copies.isWanted(name)) {
+        String text = name.toString();
+        boolean isLost = isLost(text);
+        if (copies.isWanted(name) && !isLost) {
             throw new IOException(
                     "The volume %s is in use by a container. Scale its deployment to 0 first.".formatted(name));
         }
-        String text = name.toString();
         VolumeRecord record = copies.record(text);
         Confirmation.requireYes(
                 yes,
-                "This would delete every copy: %s."
-                        .formatted(VolumeChoice.described(located(text).toList())));
+                isLost
+                        ? "%s would start empty. A lost node that is readmitted would delete its copy.".formatted(name)
+                        : "This would delete every copy: %s."
+                                .formatted(VolumeChoice.described(located(text).toList())));
         copies.replace(text, record, record.remove(System.currentTimeMillis()));
         return "Removed volume %s. Each node deletes its copy.".formatted(name);
     }

@@ -1,15 +1,23 @@
 package network.mycelium.containers.provider.command;
 
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.RefusedException;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.InstanceStates.Located;
+import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
@@ -19,6 +27,7 @@ import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.volume.PinnedPaths;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.SharedVolumes;
+import network.mycelium.containers.provider.volume.UndeployedData;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Arguments;
@@ -28,16 +37,67 @@ import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.UsageException;
 
 /// `volume choose`: an operator decides from which node's copy a replica runs.
-record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director director, Statements statements) {
-    String choose(Arguments a) throws RefusedException, CommandException {
-        String instance = a.text("DEPLOYMENT");
-        Deployment whole = pinned.deployed(instance)
-                .filter(one -> isPinned(one) && one.replication().ordinal().isEmpty())
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no deployment %s with a local volume or a writable host path. See `volume list`."
-                                .formatted(instance)));
+record VolumeChoice(
+        PinnedVolumes pinned,
+        InstanceStates states,
+        Director director,
+        Statements statements,
+        Runnable requireOperator) {
+    String choose(Arguments a) throws RefusedException, CommandException, IOException {
+        String text = a.text("DEPLOYMENT");
+        String name = text.startsWith("/") ? HostMounts.normalized(text) : text;
         NodeReport node = node(a.text("NODE"));
-        int replica = replica(a, whole);
+        Optional<Deployment> named = pinned.deployed(name).or(() -> user(name));
+        if (named.isEmpty()) {
+            return undeployed(a, name, node);
+        }
+        Deployment found = named.get();
+        if (!isPinned(found)) {
+            throw new IllegalArgumentException(
+                    "%s has no local volume or writable host path. See `volume list`.".formatted(name));
+        }
+        boolean empty = a.has("--empty");
+        boolean isLacking = lacking(found, node).contains(name);
+        if (isLacking && !empty) {
+            throw lacks(node, name);
+        }
+        if (isLacking || name.startsWith("/")) {
+            // The volumes that the node has stay in use.
+            empty &= lacksData(found, node);
+        }
+        Deployment whole = pinned.deployed(Deployment.instance(found.name(), found.namespace()))
+                .orElseThrow();
+        int replica = found.replication().ordinal().orElseGet(() -> replica(a, whole));
+        return choose(whole, replica, node, empty, a.has("--yes"));
+    }
+
+    /// A deployment that mounts a local volume, or writes to a host path. One that waits for its node comes first.
+    private Optional<Deployment> user(String name) {
+        Optional<VolumeName> volume = VolumeName.parse(name);
+        return pinned.deployed().stream()
+                .filter(one -> volume.flatMap(each -> each.in(one))
+                                .filter(each -> each.kind() == Volume.Kind.LOCAL)
+                                .isPresent()
+                        || HostMounts.written(one).stream().anyMatch(new SharedData(name, true)::overlaps))
+                .min(Comparator.comparing(one -> director.nodes().stream()
+                        .anyMatch(node -> node.alive() && owners(one, 0).contains(node.peer()))));
+    }
+
+    private String undeployed(Arguments a, String name, NodeReport node) throws IOException, CommandException {
+        requireOperator.run();
+        var choice = new UndeployedChoice(
+                new UndeployedData(states, director),
+                instance -> pinned.deployed(instance).isPresent());
+        OptionalInt replica = a.has("--replica") ? OptionalInt.of(a.number("--replica") - 1) : OptionalInt.empty();
+        String ordinal = name + "." + a.number("--replica");
+        return replica.isPresent() && !states.bindings(key(ordinal)).isEmpty()
+                ? choice.choose(ordinal, OptionalInt.empty(), node, a.has("--empty"), a.has("--yes"))
+                : choice.choose(name, replica, node, a.has("--empty"), a.has("--yes"));
+    }
+
+    private String choose(Deployment whole, int replica, NodeReport node, boolean wantsEmpty, boolean yes)
+            throws RefusedException, CommandException, IOException {
+        String instance = whole.instance();
         boolean isStateful = whole.replication().stateful();
         Deployment deployment = !isStateful
                 ? whole
@@ -45,7 +105,7 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
                         .orElseThrow(() ->
                                 new IllegalArgumentException("%s has no replica %d.".formatted(instance, replica)));
         // No command empties a host path.
-        boolean empty = a.has("--empty") && deployment.hasLocalVolume();
+        boolean empty = wantsEmpty && deployment.hasLocalVolume();
         List<Follower> followers = followers(deployment, isStateful ? 0 : replica, node);
         StringBuilder plan = new StringBuilder(plan(deployment, isStateful ? 0 : replica, node, empty));
         for (Follower follower : followers) {
@@ -56,7 +116,7 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
                             other.hasSharedVolume() ? "volumes" : "host paths",
                             plan(other, follower.replica, node, lacksData(other, node))));
         }
-        Confirmation.requireYes(a.has("--yes"), "%s would %s".formatted(deployment.instance(), plan));
+        Confirmation.requireYes(yes, "%s would %s".formatted(deployment.instance(), plan));
         for (Follower follower : followers) {
             Deployment other = follower.deployment;
             states.choose(
@@ -66,9 +126,21 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
                     lacksData(other, node));
         }
         states.choose(key(instance), replica, node.peer(), empty);
+        assignShared(Stream.concat(Stream.of(deployment), followers.stream().map(Follower::deployment)), node);
         return statements.waits("directive", key(instance))
                 ? statements.told("directive", key(instance))
                 : "%s will %s".formatted(deployment.instance(), plan);
+    }
+
+    /// So the choice outlasts an `undeploy`, and a shared volume that the node lacks may start empty.
+    private void assignShared(Stream<Deployment> moved, NodeReport node) throws IOException {
+        Map<String, Boolean> isLacking = new TreeMap<>();
+        moved.forEach(one -> localVolumes(one)
+                .filter(UndeployedData::isShared)
+                .forEach(name -> isLacking.put(name, lacking(one, node).contains(name))));
+        for (var volume : isLacking.entrySet()) {
+            states.assign(volume.getKey(), 0, node.peer(), volume.getValue());
+        }
     }
 
     private record Follower(Deployment deployment, int replica) {}
@@ -172,11 +244,31 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
         String volumes = deployment.hasLocalVolume()
                 ? volumePlan(deployment, replica, node, empty)
                 : "run on %s.".formatted(node.name());
-        String paths = String.join(", ", HostMounts.of(deployment).keySet());
+        Set<String> paths = HostMounts.of(deployment).keySet();
         return paths.isEmpty() || owners(deployment, replica).contains(node.peer())
                 ? volumes
-                : "%s It finds what %s has in %s: no files are copied or deleted."
-                        .formatted(volumes, node.name(), paths);
+                : volumes + " " + finds(node, paths);
+    }
+
+    static String finds(NodeReport node, Set<String> paths) {
+        return "It finds what %s has in %s: no files are copied or deleted."
+                .formatted(node.name(), String.join(", ", paths));
+    }
+
+    static IllegalArgumentException lacks(NodeReport node, String what) {
+        return new IllegalArgumentException(
+                "%s has no copy of %s. Import one there, or add --empty.".formatted(node.name(), what));
+    }
+
+    static void refuseShared(List<Located> emptied) {
+        List<Located> shared = emptied.stream()
+                .filter(one -> UndeployedData.isShared(one.copy().name()))
+                .toList();
+        if (!shared.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--empty does not replace a shared volume. Remove %s first, or omit --empty."
+                            .formatted(described(shared)));
+        }
     }
 
     private String volumePlan(Deployment deployment, int replica, NodeReport node, boolean empty) {
@@ -187,15 +279,8 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
             throw new IllegalArgumentException("%s has no volume of %s. Import one there, or add --empty."
                     .formatted(node.name(), deployment.instance()));
         }
-        List<Located> shared = chosen.stream()
-                .filter(one -> VolumeName.parse(one.copy().name())
-                        .flatMap(VolumeName::sharedIn)
-                        .isPresent())
-                .toList();
-        if (empty && !shared.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "--empty does not replace a shared volume. Remove %s first, or omit --empty."
-                            .formatted(described(shared)));
+        if (empty) {
+            refuseShared(chosen);
         }
         List<String> owners = owners(deployment, replica);
         String left = described(usable.stream()
@@ -203,17 +288,25 @@ record VolumeChoice(PinnedVolumes pinned, InstanceStates states, Director direct
                 .toList());
         return (empty ? "start empty on " + node.name() : "run from " + described(chosen))
                 + (left.isEmpty() ? "." : ", without what was written to %s. That copy is kept.".formatted(left))
-                + (empty ? "" : lacking(deployment, chosen));
+                + lacking(deployment, node).stream()
+                        .filter(_ -> !empty)
+                        .map(" %s is not on that node, and starts empty."::formatted)
+                        .collect(Collectors.joining());
     }
 
-    private static String lacking(Deployment deployment, List<Located> chosen) {
+    private static Stream<String> localVolumes(Deployment deployment) {
         return deployment.volumes().stream()
                 .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
-                .map(volume -> VolumeName.of(deployment, volume).toString())
-                .filter(name ->
-                        chosen.stream().noneMatch(one -> one.copy().name().equals(name)))
-                .map(" %s is not on that node, and starts empty."::formatted)
-                .collect(Collectors.joining());
+                .map(volume -> VolumeName.of(deployment, volume).toString());
+    }
+
+    private List<String> lacking(Deployment deployment, NodeReport node) {
+        List<Located> usable = usable(deployment);
+        return localVolumes(deployment)
+                .filter(name -> usable.stream()
+                        .noneMatch(one -> one.peer().equals(node.peer())
+                                && one.copy().name().equals(name)))
+                .toList();
     }
 
     static String described(List<Located> copies) {

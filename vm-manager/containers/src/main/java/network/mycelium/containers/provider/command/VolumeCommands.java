@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -30,6 +31,7 @@ import network.mycelium.containers.provider.replicated.VolumeScrubs;
 import network.mycelium.containers.provider.restore.VolumeImports;
 import network.mycelium.containers.provider.volume.ArchiveSource;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
+import network.mycelium.containers.provider.volume.UndeployedData;
 import network.mycelium.containers.provider.volume.VolumeArchives;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.provider.volume.VolumeUse;
@@ -71,7 +73,8 @@ public final class VolumeCommands implements CommandGroup {
     private final VolumeArchives archives;
     private final InstanceStates states;
     private final Director director;
-    private final Statements statements;
+    private final VolumeChoice choice;
+    private final UndeployedData undeployed;
     final ReplicatedCommands replicated;
     private final VolumeImports imports;
     private final VolumeScrubs scrubs;
@@ -100,7 +103,8 @@ public final class VolumeCommands implements CommandGroup {
         this.imports = imports;
         this.states = states;
         this.director = director;
-        this.statements = statements;
+        this.choice = new VolumeChoice(pinned, states, director, statements, replicated::requireOperator);
+        this.undeployed = new UndeployedData(states, director);
         this.self = host.id().toString();
         this.paths = new PathCommands(volumes.paths(), pinned, states, self);
     }
@@ -119,7 +123,9 @@ public final class VolumeCommands implements CommandGroup {
                         Command.named(
                                         "choose",
                                         "Run a replica from another node's copy of its volumes, or start it empty")
-                                .argument("DEPLOYMENT", "A deployment with a local volume or a writable host path")
+                                .details("After `undeploy`, the choice applies to the next deployment.")
+                                .argument(
+                                        "DEPLOYMENT", "A deployment, or one of its local volumes or written host paths")
                                 .argument("NODE", "The node to run the replica on")
                                 .option(
                                         "--replica N",
@@ -129,7 +135,7 @@ public final class VolumeCommands implements CommandGroup {
                                 .option(YES, YES_HELP)
                                 .usesKey()
                                 .example("db birch --yes")
-                                .runs(new VolumeChoice(pinned, states, director, statements)::choose),
+                                .runs(a -> choice.choose(a)),
                         Command.named("grow", "Enlarge a volume of this node")
                                 .alias("expand")
                                 .argument("VOLUME", VOLUME_HELP)
@@ -211,12 +217,14 @@ public final class VolumeCommands implements CommandGroup {
                 .forEach(one -> table.row(
                         one.copy().name(),
                         one.node(),
-                        retained.shown(name(one.copy().name()), one.state()),
+                        undeployed.isLost(one.located().peer())
+                                ? PathCommands.LOST
+                                : retained.shown(name(one.copy().name()), one.state()),
                         size(one.used()),
                         size(one.copy().capacity()),
                         one.copy().modified().truncatedTo(ChronoUnit.SECONDS),
                         one.reachable()));
-        paths.list(instance, table);
+        paths.list(instance, table, undeployed::isLost);
         return table;
     }
 
@@ -272,8 +280,13 @@ public final class VolumeCommands implements CommandGroup {
     }
 
     /// Completes the message about a volume whose data was replaced.
-    String loaded(VolumeName name, String told) throws InterruptedException {
+    String loaded(VolumeName name, String told) throws InterruptedException, IOException {
         awaitListed();
+        if (pinned.deployed().stream().noneMatch(one -> name.in(one).isPresent())
+                && pinned.deployed(name.instance()).isEmpty()
+                && undeployed.adopt(name.toString(), OptionalInt.empty(), self, store.names())) {
+            return told + " It replaces the copy of a lost node.";
+        }
         boolean isStale = role(name.toString()).filter(Role.STALE::equals).isPresent();
         return told + (isStale ? " Another node has the current copy; `volume choose` switches to this one." : "");
     }
@@ -290,7 +303,7 @@ public final class VolumeCommands implements CommandGroup {
         if (name.startsWith("/")) {
             return paths.forget(name, a.has(YES));
         }
-        if (find(name).isEmpty() && replicated.exists(name)) {
+        if (find(name).isEmpty() && (replicated.exists(name) || replicated.isLost(name))) {
             return replicated.remove(name(name), a.has(YES));
         }
         VolumeInfo volume = here(name);

@@ -231,13 +231,13 @@ final class CopyStore {
         String name = request.volume();
         Report own = report(name);
         if (record.abandons(self, own.state())) {
-            setAside(name);
+            setAside(name, false);
         } else if (own.state().complete()
                 && own.state().admits(request)
                 && request.history()
                         .filter(theirs -> !theirs.covers(own.history()) && !theirs.isBehind(own.history()))
                         .isPresent()) {
-            retainDiverged(name);
+            setAside(name, true);
         }
         if (!has(name)) {
             begin(name, CopyState.NEW);
@@ -270,7 +270,7 @@ final class CopyStore {
         if (awaitsImport(name, record, self)) {
             adopted = VolumeStore.imported(name);
             if (find(name).filter(one -> one.state().complete()).isPresent()) {
-                setAside(name);
+                setAside(name, false);
             }
             delete(name);
             if (hasLocalVolume(name)) {
@@ -291,11 +291,11 @@ final class CopyStore {
             }
             FlushHistory own = report(name).history();
             if (record.abandons(self, state.get())) {
-                setAside(name);
+                setAside(name, false);
             } else if (record.exists()
                     && state.get().complete()
                     && served.stream().noneMatch(other -> other.covers(own))) {
-                retainDiverged(name);
+                setAside(name, true);
             } else {
                 delete(name);
                 LOG.log(Level.INFO, "Deleted this node''s copy of {0}, which is no longer needed", name);
@@ -313,25 +313,22 @@ final class CopyStore {
                         .isEmpty();
     }
 
-    private void setAside(String name) throws IOException {
+    /// @param hasDiverged whether the volume continued without this copy's writes, although no operator chose so
+    private void setAside(String name, boolean hasDiverged) throws IOException {
         throwIfOpen(name);
         String aside = local.asideName(name);
+        if (hasDiverged) {
+            diverged.mark(aside);
+        }
         local.add(aside, image(name), isVmDisk(name));
         delete(name);
         LOG.log(
                 Level.WARNING,
-                "An operator chose another copy of {0}. This node''s data is in the volume {1}",
+                hasDiverged
+                        ? "{0} has continued without writes of this node''s copy, which is now {1}"
+                        : "An operator chose another copy of {0}. This node''s data is in the volume {1}",
                 name,
                 aside);
-    }
-
-    private void retainDiverged(String name) throws IOException {
-        throwIfOpen(name);
-        String aside = local.asideName(name);
-        diverged.mark(aside);
-        local.add(aside, image(name), isVmDisk(name));
-        delete(name);
-        LOG.log(Level.WARNING, "{0} has continued without writes of this node''s copy, which is now {1}", name, aside);
     }
 
     private void throwIfOpen(String name) throws IOException {

@@ -55,14 +55,7 @@ public record ReplicatedImports(ReplicatedCopies copies, VolumeStore local) {
         }
         try {
             stop.await();
-            VolumeRecord record;
-            VolumeRecord next;
-            // A rebuild may change the record meanwhile.
-            do {
-                record = idle(name);
-                next = record.force(self, bytes, System.currentTimeMillis());
-            } while (!copies.records.replace(text, record, next).equals(next));
-            copies.follow(Map.of(text, next));
+            switchTo(name, bytes);
         } catch (IOException e) {
             throw new IOException(
                     "The data is in %s, and %s switches to it. The switch failed: %s"
@@ -70,6 +63,19 @@ public record ReplicatedImports(ReplicatedCopies copies, VolumeStore local) {
                     e);
         }
         return "Imported %s.%s".formatted(name, hasData ? " Each node retains its old copy; see `volume list`." : "");
+    }
+
+    /// Makes this node's local volume, the imported one or that of the same name, the only in-sync copy. For an
+    /// operator's node.
+    public void switchTo(VolumeName name, long bytes) throws IOException {
+        VolumeRecord record;
+        VolumeRecord next;
+        // A rebuild may change the record meanwhile.
+        do {
+            record = idle(name);
+            next = record.force(copies.nodes.self(), bytes, System.currentTimeMillis());
+        } while (!copies.records.replace(name.toString(), record, next).equals(next));
+        copies.follow(Map.of(name.toString(), next));
     }
 
     /// A volume whose in-sync copies are all unreachable has no writer, although its deployment wants one.

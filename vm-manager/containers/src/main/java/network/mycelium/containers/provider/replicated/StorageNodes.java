@@ -79,6 +79,10 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
         }
     }
 
+    boolean isMember(String peer) {
+        return member(peer).filter(one -> !one.revoked()).isPresent();
+    }
+
     boolean isOperator(String peer) {
         return member(peer)
                 .filter(one -> !one.revoked() && one.access() == Access.FULL)

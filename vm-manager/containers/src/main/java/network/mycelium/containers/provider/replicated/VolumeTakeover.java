@@ -36,6 +36,9 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
         if (!holdsFence.getAsBoolean()) {
             throw waits("waits for its fencing lease");
         }
+        if (new LostVolumes(copies, inventory.get()).isLost(name, record)) {
+            throw waits("no member has a copy of %s: %s".formatted(name, LostVolumes.remedy(name)));
+        }
         if (record.equals(VolumeRecords.UNTRUSTED)) {
             throw waits(("the record of %s was signed by a node that the placement does not select;"
                             + " `volume force %1$s NODE` continues with the copy that was written last")
@@ -129,7 +132,8 @@ record VolumeTakeover(ReplicatedCopies copies, Supplier<List<Located>> inventory
     private void requireNoData(String name, VolumeRecord record) throws IOException, WaitingException {
         Set<String> holders = inventory.get().stream()
                 .filter(one -> one.copy().name().equals(name))
-                .filter(one -> record.version() == 0 || !one.copy().kind().equals(ReplicatedCopies.KIND))
+                .filter(one -> record.version() == 0
+                        || (!one.copy().kind().equals(ReplicatedCopies.KIND) && copies.nodes.isMember(one.peer())))
                 .map(Located::node)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (copies.store.hasLocalVolume(name)

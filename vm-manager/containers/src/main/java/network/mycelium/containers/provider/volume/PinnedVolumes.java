@@ -111,7 +111,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                                 volumes.store().names());
             }
             if (deployment.hasLocalVolume()) {
-                prepare(deployment, binding.start());
+                prepare(deployment, binding);
             }
         }
         Held held = volumes.hold(deployment, replicated);
@@ -159,7 +159,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         return volumes.adopt(deployment);
     }
 
-    private void prepare(Deployment deployment, StateBinding.Start start) throws IOException {
+    private void prepare(Deployment deployment, StateBinding binding) throws IOException {
+        StateBinding.Start start = binding.start();
         String instance = deployment.instance();
         List<VolumeName> own = volumes.store().names().stream()
                 .flatMap(name -> VolumeName.parse(name).stream())
@@ -176,7 +177,8 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         // A deployment that a host path has pinned may get its first volume.
         if (start == StateBinding.Start.EXISTING
                 && own.isEmpty()
-                && !volumes.paths().has(instance)) {
+                && !volumes.paths().has(instance)
+                && !new SharedVolumes(states, binding.owner()).startsEmpty(deployment)) {
             String problem = "its volumes are missing on the node that should have them";
             missing.put(instance, problem);
             throw new StateUnavailableException(problem);

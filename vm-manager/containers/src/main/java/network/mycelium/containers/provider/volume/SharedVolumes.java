@@ -43,6 +43,19 @@ public record SharedVolumes(InstanceStates states, String node) {
                         theirs.stream().anyMatch(each -> own.overlaps(each.name()) && (own.pins() || each.pins())));
     }
 
+    /// Whether an operator chose that a shared volume starts empty on this node.
+    boolean startsEmpty(String name) {
+        return states.bindings(name).stream().anyMatch(one -> one.owner().equals(node) && one.start() == Start.EMPTY);
+    }
+
+    /// Whether that is so for each local volume of a deployment.
+    boolean startsEmpty(Deployment deployment) {
+        return deployment.volumes().stream()
+                .filter(volume -> volume.kind() == Volume.Kind.LOCAL)
+                .allMatch(
+                        volume -> startsEmpty(VolumeName.of(deployment, volume).toString()));
+    }
+
     /// @param users the deployments that mount one of its shared volumes
     /// @param here the names of this node's volumes
     /// @throws StateUnavailableException if starting here would make two copies diverge
@@ -59,15 +72,16 @@ public record SharedVolumes(InstanceStates states, String node) {
         List<String> absent = deployment.volumes().stream()
                 .filter(Volume::shared)
                 .map(volume -> VolumeName.of(deployment, volume).toString())
-                .filter(name -> !here.contains(name))
+                .filter(name -> !here.contains(name) && !startsEmpty(name))
                 .toList();
         if (start == Start.EMPTY || absent.isEmpty()) {
             return;
         }
         for (Located copy : states.copies()) {
             if (!copy.peer().equals(node) && absent.contains(copy.copy().name())) {
-                throw new StateUnavailableException("its shared volume %s is on %s; see `volume choose`"
-                        .formatted(copy.copy().name(), copy.node()));
+                throw new StateUnavailableException(
+                        "its shared volume %s is on %s; select a copy with `volume choose %1$s NODE`, or add --empty"
+                                .formatted(copy.copy().name(), copy.node()));
             }
         }
     }

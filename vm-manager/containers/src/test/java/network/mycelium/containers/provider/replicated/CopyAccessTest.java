@@ -244,6 +244,16 @@ class CopyAccessTest {
         assertThat(birch.local.names()).isEmpty();
     }
 
+    @Test
+    void a_volume_that_no_member_has_names_the_command_that_starts_it_empty() throws IOException {
+        List<String> lost = List.of("lost");
+        cedar.labels = Map.of();
+        sign(cedar, new VolumeRecord(9, BYTES, "lost", lost, lost, 0));
+        assertThatThrownBy(() -> claim(birch))
+                .hasMessageContaining("`volume remove %s` starts it empty", VOLUME)
+                .hasMessageNotContaining("volume force");
+    }
+
     private static VolumeRecord claim(Node node) throws Exception {
         var volume = new Volume(
                 Volume.Kind.REPLICATED, "data", "/data", false, false, false, Optional.of(Mirroring.DEFAULT));
