@@ -174,8 +174,9 @@ public final class Replication implements AutoCloseable {
                     gossip.publish();
                     repair();
                 }
-                // However much happens, nine tenths of the time are left for others.
-                TimeUnit.NANOSECONDS.sleep(Math.max(PAUSE, 9 * (System.nanoTime() - now)));
+                // However much happens, nine tenths of the time are left for others. A round that took long
+                // because the process was paused must not stop replication for nine times as long.
+                TimeUnit.NANOSECONDS.sleep(Math.clamp(9 * (System.nanoTime() - now), PAUSE, COMPARE));
                 signal.await(count, Duration.ofSeconds(1));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

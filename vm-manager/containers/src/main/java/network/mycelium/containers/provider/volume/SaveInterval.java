@@ -10,6 +10,8 @@ final class SaveInterval {
     private static final Duration LONGEST = Duration.ofDays(1);
 
     private Duration least = Duration.ZERO;
+    /// How long the last save took; null before the first.
+    private Duration last;
 
     /// @param usual if saving takes no time
     Duration next(Duration usual) {
@@ -17,7 +19,9 @@ final class SaveInterval {
     }
 
     void saved(Duration took) {
-        least = took.multipliedBy(SHARE);
+        // A single slow save may have been a pause of this process.
+        least = (last != null && last.compareTo(took) < 0 ? last : took).multipliedBy(SHARE);
+        last = took;
     }
 
     /// It took too long, and its programs waited for nothing. They should not do so again and again, so each time it

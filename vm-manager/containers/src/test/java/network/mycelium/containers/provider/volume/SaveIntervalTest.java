@@ -18,6 +18,15 @@ class SaveIntervalTest {
     }
 
     @Test
+    void one_slow_save_delays_nothing_and_a_second_one_does() {
+        rests.saved(Duration.ofSeconds(1));
+        rests.saved(Duration.ofHours(1));
+        assertThat(rests.next(USUAL)).isEqualTo(USUAL);
+        rests.saved(Duration.ofSeconds(9));
+        assertThat(rests.next(USUAL)).isEqualTo(Duration.ofSeconds(90));
+    }
+
+    @Test
     void programs_wait_less_and_less_often_for_a_copy_that_takes_too_long() {
         rests.inVain(Duration.ofSeconds(10));
         assertThat(rests.next(USUAL)).isEqualTo(Duration.ofSeconds(100));
