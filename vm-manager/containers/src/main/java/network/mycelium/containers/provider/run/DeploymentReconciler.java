@@ -51,6 +51,7 @@ final class DeploymentReconciler {
     private boolean ended;
     private Thread waiting;
 
+    private final SlowStart slowStart = new SlowStart(System::nanoTime);
     private volatile boolean held;
     private volatile Health health;
     /// When it was last seen without a reason to wait, by [System#nanoTime].
@@ -128,19 +129,15 @@ final class DeploymentReconciler {
     }
 
     Health health() {
-        return health;
+        return slowStart.explain(health);
     }
 
     /// What it waits for, if it has been waiting to start for that long.
     Optional<String> stalled(Duration limit) {
         Health now = health;
-        return isWaiting(now) && System.nanoTime() - progressed >= limit.toNanos()
+        return SlowStart.isWaiting(now) && System.nanoTime() - progressed >= limit.toNanos()
                 ? Optional.of(now.problem())
                 : Optional.empty();
-    }
-
-    private static boolean isWaiting(Health health) {
-        return health.state() == State.STARTING && !health.problem().isEmpty();
     }
 
     List<Running> running() {
@@ -160,9 +157,9 @@ final class DeploymentReconciler {
             adopt();
             while (true) {
                 String document = next();
-                boolean waited = isWaiting(health);
+                boolean waited = SlowStart.isWaiting(health);
                 Duration pause = step(document);
-                if (!waited || !isWaiting(health)) {
+                if (!waited || !SlowStart.isWaiting(health)) {
                     progressed = System.nanoTime();
                 }
                 changed.run();
@@ -279,7 +276,7 @@ final class DeploymentReconciler {
             if (!PeerReplicas.isBeside(deployment)) {
                 drain.withdraw(running, Duration.ZERO);
             }
-            Running started = start(deployment, document);
+            Running started = slowStart.run(() -> start(deployment, document));
             running.add(started);
             LOG.log(Level.INFO, "{0} runs in {1}", instance, started.container().id());
             return observe(started, document);
