@@ -55,7 +55,10 @@ final class Workloads implements AutoCloseable {
         }
         cluster.network.awaitVoters(3);
         for (String image : skipped.contains("db") ? List.of("busybox") : List.of("busybox", "postgres")) {
-            cluster.operate(FOUNDER, "container", "import", ContainerNetwork.image(image), image);
+            // A slow uplink would take a quarter of an hour to pass PostgreSQL on.
+            for (int host : Cluster.SLOW ? cluster.hosts() : List.of(FOUNDER)) {
+                cluster.operate(host, "container", "import", ContainerNetwork.image(image), image);
+            }
         }
         var all = new ArrayList<Workload>(List.of(
                 new Postgres(cluster),
