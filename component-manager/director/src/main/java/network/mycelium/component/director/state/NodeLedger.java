@@ -134,7 +134,7 @@ public final class NodeLedger {
         } catch (IOException e) {
             if (!e.toString().equals(failure)) {
                 failure = e.toString();
-                LOG.log(Level.WARNING, "this node's inventory cannot be stored, which is retried: {0}", failure);
+                LOG.log(Level.WARNING, "this node''s inventory cannot be stored, which is retried: {0}", failure);
             }
         }
     }

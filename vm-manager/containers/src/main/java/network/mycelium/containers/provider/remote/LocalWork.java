@@ -192,7 +192,7 @@ final class LocalWork {
                 }
             } catch (IOException e) {
                 // One side has closed its stream. The exit code reports the outcome.
-                LOG.log(Level.DEBUG, "a program's {0} ended: {1}", name, e.getMessage());
+                LOG.log(Level.DEBUG, "a program''s {0} ended: {1}", name, e.getMessage());
             }
         });
     }

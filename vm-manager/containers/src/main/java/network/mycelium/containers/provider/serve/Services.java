@@ -273,7 +273,7 @@ public final class Services {
             return Optional.of(new Dns(new DnsSettings(usual.address(), ending, usual.resolvers())));
         } catch (IOException | IllegalArgumentException e) {
             namesProblem = Optional.of(e.getMessage());
-            LOG.log(Level.WARNING, "DNS is unavailable to this node's containers: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "DNS is unavailable to this node''s containers: {0}", e.getMessage());
             return Optional.empty();
         }
     }
