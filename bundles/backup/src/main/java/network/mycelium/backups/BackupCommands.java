@@ -3,6 +3,7 @@ package network.mycelium.backups;
 import static network.mycelium.node.command.ValueType.PATH;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import network.mycelium.node.command.CommandBuilder;
 import network.mycelium.node.command.CommandException;
 import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
+import network.mycelium.node.command.Confirmation;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.command.Table;
@@ -83,7 +85,8 @@ public final class BackupCommands implements CommandGroup {
         return CommandList.of(
                         COMPONENT,
                         withTarget(Command.named("schedule", "Back up the whole network regularly, beginning now"))
-                                .details("It requires restic on each node that has data.")
+                                .details(
+                                        "It requires restic on each node that has data. Run again, it changes the options that you give and keeps the others.")
                                 .option(
                                         "--every DURATION",
                                         ValueType.duration(ChronoUnit.HOURS)
@@ -102,6 +105,7 @@ public final class BackupCommands implements CommandGroup {
                                 .option(
                                         "--create",
                                         "Create a repository on this node's disk, or in place of a missing one")
+                                .option("--yes", "Do not ask before a new retention deletes backups")
                                 .usesKey()
                                 .example("s3:https://s3.example.org/home --passphrase-file pass.txt --env-file s3.env")
                                 .runs(this::schedule),
@@ -133,6 +137,7 @@ public final class BackupCommands implements CommandGroup {
                                 .requiredOption("--into DIRECTORY", PATH, "The new home, which is empty or missing")
                                 .option("--at TIME", TIME, "Use the last backups that began by then")
                                 .option("--series SERIES", "The network, if several have written to the target")
+                                .option("--rehearse", "The restored network writes no backups")
                                 .example("/mnt/nas/mycelium --passphrase-file pass.txt --into node")
                                 .runs(this::extract))
                 .topic("Backups and recovery");
@@ -181,18 +186,18 @@ public final class BackupCommands implements CommandGroup {
         return node();
     }
 
-    private String schedule(Arguments a) throws IOException, Director.RefusedException {
+    private String schedule(Arguments a, PrintStream out)
+            throws IOException, Director.RefusedException, CommandException {
         NodeBackups node = operator();
-        Target target = target(a);
+        var change = new ScheduleChange(node.schedules().find(), a);
+        Target target = change.target(target(a));
         Restic restic = Restic.of(target, home);
-        String notes = new TargetCheck(restic, home, node.schedules().find()).prepare(a.has("--create"));
-        var schedule = new Schedule(
-                restic.admitNodes(),
-                a.duration("--every"),
-                a.get(AT, Duration.class),
-                a.get("--keep", Retention.class),
-                node.schedules().find().map(Schedule::series).orElseGet(HomeRestore::randomSeries),
-                Instant.now().truncatedTo(ChronoUnit.MILLIS));
+        String notes = new TargetCheck(restic, home, change.before()).prepare(a.has("--create"));
+        Optional<String> loss = change.before().isPresent() ? change.loss(target, restic.catalog()) : Optional.empty();
+        if (loss.isPresent()) {
+            Confirmation.require(loss.get(), a, out);
+        }
+        Schedule schedule = change.next(restic.admitNodes(), Instant.now().truncatedTo(ChronoUnit.MILLIS));
         node.schedules().setPassphrase(target.password());
         node.schedules().set(schedule);
         Director director = node.nodes().director();
@@ -213,8 +218,8 @@ public final class BackupCommands implements CommandGroup {
         return notes
                 + (waits()
                         ? "Proposed. Other operators sign the proposals that `network proposals` lists."
-                        : "Each node backs up to %s every %s, beginning now.%nKeep the passphrase outside the network: a restore requires it."
-                                .formatted(target, a.option("--every", "1d")));
+                        : "Each node backs up to %s, beginning now, with %s.%nKeep the passphrase outside the network: a restore requires it."
+                                .formatted(target, schedule.options()));
     }
 
     private boolean waits() {
@@ -326,7 +331,7 @@ public final class BackupCommands implements CommandGroup {
         Path scratch = Files.createTempDirectory(Files.createDirectories(home.resolve("work")), "backup");
         try {
             return new HomeRestore(Restic.of(target(a), home), scratch)
-                    .into(a.file("--into").normalize(), until(a), a.option("--series", ""));
+                    .into(a.file("--into").normalize(), until(a), a.option("--series", ""), a.has("--rehearse"));
         } finally {
             try (Stream<Path> downloads = Files.list(scratch)) {
                 for (Path file : downloads.toList()) {

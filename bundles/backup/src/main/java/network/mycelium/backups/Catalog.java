@@ -61,12 +61,22 @@ final class Catalog {
     /// A series, and its ancestors until each was restored.
     Catalog history(String series) {
         Catalog own = where(one -> one.series().equals(series));
-        if (!series.contains(".")) {
-            return own;
-        }
-        Catalog before = history(series.substring(0, series.lastIndexOf('.')))
-                .until(own.all.isEmpty() ? Instant.MAX : own.all.getFirst().time());
-        return new Catalog(Stream.concat(before.all.stream(), own.all.stream()).toList());
+        Stream<Snapshot> before = parent(series).stream()
+                .flatMap(parent -> history(parent).until(began(series).orElse(Instant.MAX)).all.stream());
+        return new Catalog(Stream.concat(before, own.all.stream()).toList());
+    }
+
+    /// The series from which one was restored.
+    static Optional<String> parent(String series) {
+        return series.contains(".") ? Optional.of(series.substring(0, series.lastIndexOf('.'))) : Optional.empty();
+    }
+
+    /// The time of a series' oldest run.
+    Optional<Instant> began(String series) {
+        return all.stream()
+                .filter(one -> one.series().equals(series))
+                .map(Snapshot::time)
+                .findFirst();
     }
 
     /// The newest complete snapshot of each item, by its name.
@@ -102,17 +112,16 @@ final class Catalog {
         return manifests.get(home.run()).all(Snapshot.MEMBER);
     }
 
-    /// The series that could be meant by "the last backup": that with the newest home, and those that were written
+    /// The series that could be meant by "the last backup": that with the newest home, and those that any node wrote
     /// beside it, as by a trial restore.
     Set<String> candidates() {
         return home().map(home -> {
-                    Instant first = where(one -> one.series().equals(home.series()))
-                            .all
-                            .getFirst()
-                            .time();
-                    return where(one -> !one.time().isBefore(first)).items().stream()
-                            .filter(one -> one.item().startsWith(HOME))
+                    Instant first = began(home.series()).orElseThrow();
+                    return items().stream()
+                            .filter(one -> !one.time().isBefore(first))
                             .map(Snapshot::series)
+                            .distinct()
+                            .filter(series -> history(series).home().isPresent())
                             .collect(Collectors.toCollection(TreeSet::new));
                 })
                 .orElseGet(TreeSet::new);

@@ -207,8 +207,13 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
         }
         Schedule old = schedules.get();
         if (!old.series().equals(plan.series())) {
-            schedules.set(new Schedule(
-                    plan.target(), old.every(), old.offset(), old.retention(), plan.series(), Instant.now()));
+            schedules.set(
+                    plan.isRehearsal()
+                            ? old.off().continued(plan.target(), plan.series(), Instant.now())
+                            : old.continued(
+                                    Restic.of(plan.target(), home).writableOr(old.target()),
+                                    plan.series(),
+                                    Instant.now()));
         }
         if (!schedules.get().series().equals(plan.series())) {
             throw new IOException("the new backup series needs more signatures; see `network proposals`");

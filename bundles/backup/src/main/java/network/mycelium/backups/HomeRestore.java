@@ -33,7 +33,7 @@ record HomeRestore(Restic restic, Path scratch) {
 
     /// @param series empty unless the operator chose one
     /// @return what it did, for people
-    String into(Path home, Instant until, String series) throws IOException {
+    String into(Path home, Instant until, String series, boolean isRehearsal) throws IOException {
         Restore.checkFree(home);
         Catalog all = restic.catalog().until(until);
         Catalog history = all.history(series.isEmpty() ? only(all) : series);
@@ -52,9 +52,21 @@ record HomeRestore(Restic restic, Path scratch) {
         BackupReader locked =
                 download(own, Optional.of(restic.target().password().toCharArray()));
         new Restore(home, locked)
-                .run(caches, Map.of(RestorePlan.FILE, plan.bytes(), BackupPart.RESTORING, new byte[0]));
+                .run(
+                        caches,
+                        Map.of(
+                                RestorePlan.FILE,
+                                (isRehearsal ? plan.rehearsal() : plan).bytes(),
+                                BackupPart.RESTORING,
+                                new byte[0]));
         var text = new StringBuilder(
                 "Restored the node %s into %s, as it was at %s.".formatted(own.host(), home, seconds(own.time())));
+        if (series.isEmpty()) {
+            origin(all, own.series()).ifPresent(line -> text.append('\n').append(line));
+        }
+        if (isRehearsal) {
+            text.append("\nThis rehearsal writes no backups. Delete its home afterwards.");
+        }
         history.lastRuns().values().stream()
                 .filter(run -> history.members(own).contains(run.node()))
                 .forEach(run -> run.all(Snapshot.FAILED)
@@ -64,6 +76,15 @@ record HomeRestore(Restic restic, Path scratch) {
                                         item,
                                         fallback(history.newest().get(item))))));
         return text.toString();
+    }
+
+    /// A rehearsal without `--rehearse` leaves a series that looks like that of a real restore.
+    static Optional<String> origin(Catalog all, String series) {
+        return Catalog.parent(series)
+                .flatMap(parent -> all.began(series)
+                        .map(time ->
+                                "Warning: this network was itself restored, at %s. If that was a rehearsal, stop this node, delete its home, and restore again with --series %s."
+                                        .formatted(seconds(time), parent)));
     }
 
     /// @param earlier null if there is none

@@ -246,7 +246,7 @@ public final class NodeBackups implements HealthCheck, MetricSource {
         }
         Restic restic = Restic.of(schedule.target(), home);
         // Before any volume is copied for it.
-        restic.check();
+        restic.checkWritable();
         List<String> members = self.access() == Access.FULL
                 ? nodes.members().stream().map(Nodes::id).toList()
                 : List.of();
@@ -376,11 +376,10 @@ public final class NodeBackups implements HealthCheck, MetricSource {
                     "the backup is overdue", "wait for the one in progress, or schedule backups less often"));
         }
         problems.addAll(networkProblems);
-        return new Finding(
-                run.complete().equals(Instant.EPOCH)
-                        ? "none is complete yet"
-                        : "complete as of " + HomeRestore.seconds(run.complete()),
-                problems);
+        String state = run.complete().equals(Instant.EPOCH)
+                ? "none is complete yet"
+                : "complete as of " + HomeRestore.seconds(run.complete());
+        return new Finding(state + "; " + schedule.get().options(), problems);
     }
 
     @Override

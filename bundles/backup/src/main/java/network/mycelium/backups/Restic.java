@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.ProcessBuilder.Redirect;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,6 +31,8 @@ import network.mycelium.support.rate.Backoff;
 /// @param program the name or path of restic
 /// @param cache restic's cache directory
 record Restic(String program, Target target, Path cache, InstantSource clock) {
+    private static final Logger LOG = System.getLogger(Restic.class.getName());
+
     /// restic renews a lock every five minutes, and takes one of this age for abandoned.
     private static final Duration STALE = Duration.ofMinutes(30);
 
@@ -81,12 +85,48 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
 
     /// @throws IOException unless restic opens the repository
     void check() throws IOException {
+        requireMounted();
+        query("cat", "config", NO_LOCK);
+    }
+
+    /// @throws IOException unless restic can also lock the repository, or another process has locked it
+    void checkWritable() throws IOException {
+        requireMounted();
+        try {
+            query("cat", "config");
+        } catch (IOException e) {
+            if (!isLocked(e)) {
+                throw e;
+            }
+        }
+    }
+
+    /// The target for backups after a restore from this one, for which an operator may have used read-only keys.
+    ///
+    /// @param scheduled that of the restored schedule, whose keys may have been withdrawn
+    Target writableOr(Target scheduled) {
+        if (!scheduled.location().equals(target.location())
+                || scheduled.credentials().equals(target.credentials())) {
+            return target;
+        }
+        try {
+            checkWritable();
+            return target;
+        } catch (IOException e) {
+            LOG.log(
+                    Level.WARNING,
+                    "Backups keep their credentials, because those of the restore cannot write: {0}",
+                    e.getMessage());
+            return scheduled;
+        }
+    }
+
+    private void requireMounted() throws IOException {
         if (target.directory()
                 .filter(one -> Files.notExists(one.resolve("config")))
                 .isPresent()) {
             throw new IOException("%s has no repository. Mount the target there on this node.".formatted(target));
         }
-        query("cat", "config", NO_LOCK);
     }
 
     /// False also if the target is unreachable, which restic does not tell apart.
@@ -131,7 +171,7 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
             keys.stream()
                     .map(key -> Fields.lenient((Map<?, ?>) key))
                     .filter(key -> key.truth("current", false))
-                    .forEach(key -> environment.put("RESTIC_KEY_HINT", key.text("id", "")));
+                    .forEach(key -> environment.put(Target.KEY_HINT, key.text("id", "")));
         }
         return new Target(target.location(), environment, target.password());
     }

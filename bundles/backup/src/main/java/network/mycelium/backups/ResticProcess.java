@@ -37,6 +37,9 @@ final class ResticProcess implements Closeable {
     /// key.
     private static final String CONFIG = "(<config/";
 
+    /// It does the same if it may not write. Only a check gives up then, because a backup also renews its lock.
+    private static final String LOCK = "Save(<lock/";
+
     private static final int CONFIG_RETRIES = 3;
 
     /// A function or its source line in the stack trace that follows some errors.
@@ -47,6 +50,7 @@ final class ResticProcess implements Closeable {
 
     private final Process process;
     private final Target target;
+    private final boolean isCheck;
     private final AtomicLong bytes = new AtomicLong();
     private final BooleanSupplier stalled;
     private final Deque<String> errors = new ArrayDeque<>();
@@ -64,6 +68,7 @@ final class ResticProcess implements Closeable {
         environment.put("RESTIC_CACHE_DIR", cache.toString());
         this.process = builder.redirectOutput(output).start();
         this.target = target;
+        this.isCheck = arguments.getFirst().equals("cat");
         this.stalled = new ProcessTimeout(STALLED, bytes::get).enforce(process);
         this.errorReader = Thread.ofPlatform().daemon().name("restic-errors").start(this::readErrors);
         Thread owner = Thread.currentThread();
@@ -89,7 +94,7 @@ final class ResticProcess implements Closeable {
             for (String line; (line = lines.readLine()) != null; ) {
                 if (line.contains(RETRY)) {
                     errors.removeIf(earlier -> earlier.contains(RETRY));
-                    if (line.contains(CONFIG) && ++retries == CONFIG_RETRIES) {
+                    if ((line.contains(CONFIG) || (isCheck && line.contains(LOCK))) && ++retries == CONFIG_RETRIES) {
                         process.toHandle().destroyForcibly();
                     }
                 }

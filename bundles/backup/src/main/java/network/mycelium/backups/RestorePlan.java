@@ -22,8 +22,17 @@ import network.mycelium.support.json.Fields;
 /// @param target with the password of the nodes
 /// @param series the new one
 /// @param begun whether it was decided what to restore, so that members that appear later change nothing
-record RestorePlan(Target target, String series, boolean begun, List<Pending> items) {
+/// @param isRehearsal whether the restored network writes no backups
+record RestorePlan(Target target, String series, boolean begun, List<Pending> items, boolean isRehearsal) {
     static final String FILE = "state/backup/restore";
+
+    RestorePlan(Target target, String series, boolean begun, List<Pending> items) {
+        this(target, series, begun, items, false);
+    }
+
+    RestorePlan rehearsal() {
+        return new RestorePlan(target, series, begun, items, true);
+    }
 
     /// @param item `COMPONENT/NAME`
     /// @param current see [network.mycelium.node.backup.BackupPart.Stored]
@@ -65,7 +74,7 @@ record RestorePlan(Target target, String series, boolean begun, List<Pending> it
     }
 
     RestorePlan begunWith(List<Pending> left) {
-        return new RestorePlan(target, series, true, left);
+        return new RestorePlan(target, series, true, left, isRehearsal);
     }
 
     /// With the selected items as a catalog has them, if it does.
@@ -79,7 +88,8 @@ record RestorePlan(Target target, String series, boolean begun, List<Pending> it
                         .map(one -> which.test(one) && newest.containsKey(one.item)
                                 ? Pending.of(newest.get(one.item), one.current)
                                 : one)
-                        .toList());
+                        .toList(),
+                isRehearsal);
     }
 
     byte[] bytes() {
@@ -94,7 +104,17 @@ record RestorePlan(Target target, String series, boolean begun, List<Pending> it
                         "current",
                         one.current))
                 .toList();
-        return Json.write(Map.of("target", target.fields(), "series", series, "begun", begun, "items", listed))
+        return Json.write(Map.of(
+                        "target",
+                        target.fields(),
+                        "series",
+                        series,
+                        "begun",
+                        begun,
+                        "items",
+                        listed,
+                        "rehearsal",
+                        isRehearsal))
                 .getBytes(UTF_8);
     }
 
@@ -111,7 +131,8 @@ record RestorePlan(Target target, String series, boolean begun, List<Pending> it
                                 one.text("item", ""),
                                 one.text("snapshot", ""),
                                 Instant.parse(one.text("time", "")),
-                                one.truth("current", false))));
+                                one.truth("current", false))),
+                fields.truth("rehearsal", false));
     }
 
     void write(Path home) throws IOException {

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.support.json.Fields;
@@ -16,7 +18,24 @@ import network.mycelium.support.json.Fields;
 /// @param offset of the runs from the multiples of `every` since 1970
 /// @param series identifies the network's backups; see [Catalog]
 /// @param since when it was set
-record Schedule(Target target, Duration every, Duration offset, Retention retention, String series, Instant since) {
+/// @param stopped what `every` was before the backups were stopped; else zero
+record Schedule(
+        Target target,
+        Duration every,
+        Duration offset,
+        Retention retention,
+        String series,
+        Instant since,
+        Duration stopped) {
+    Schedule(Target target, Duration every, Duration offset, Retention retention, String series, Instant since) {
+        this(target, every, offset, retention, series, since, Duration.ZERO);
+    }
+
+    /// The time between backups, also if they are stopped. Empty if an earlier release stopped them.
+    Optional<Duration> period() {
+        return Optional.of(isOn() ? every : stopped).filter(Duration::isPositive);
+    }
+
     boolean isOn() {
         return !every.isZero();
     }
@@ -36,7 +55,23 @@ record Schedule(Target target, Duration every, Duration offset, Retention retent
     }
 
     Schedule off() {
-        return new Schedule(target, Duration.ZERO, offset, retention, series, since);
+        return new Schedule(target, Duration.ZERO, offset, retention, series, since, period().orElse(Duration.ZERO));
+    }
+
+    /// With the same options.
+    Schedule continued(Target next, String nextSeries, Instant now) {
+        return new Schedule(next, every, offset, retention, nextSeries, now, stopped);
+    }
+
+    /// As `backup schedule` takes them.
+    String options() {
+        long seconds = every.toSeconds();
+        String period = seconds % 86_400 == 0
+                ? every.toDays() + "d"
+                : seconds % 3600 == 0
+                        ? every.toHours() + "h"
+                        : seconds % 60 == 0 ? every.toMinutes() + "m" : seconds + "s";
+        return "--every %s --at %s --keep %s".formatted(period, LocalTime.MIDNIGHT.plus(offset), retention);
     }
 
     byte[] bytes() {
@@ -44,6 +79,7 @@ record Schedule(Target target, Duration every, Duration offset, Retention retent
                         "target", target.fields(),
                         "everyMillis", every.toMillis(),
                         "offsetMillis", offset.toMillis(),
+                        "stoppedMillis", stopped.toMillis(),
                         "keep", retention.toString(),
                         "series", series,
                         "since", since.toString()))
@@ -58,6 +94,7 @@ record Schedule(Target target, Duration every, Duration offset, Retention retent
                 Duration.ofMillis(fields.whole("offsetMillis", 0, 0, Long.MAX_VALUE)),
                 Retention.parse(fields.text("keep", "")),
                 fields.text("series", ""),
-                Instant.parse(fields.text("since", "")));
+                Instant.parse(fields.text("since", "")),
+                Duration.ofMillis(fields.whole("stoppedMillis", 0, 0, Long.MAX_VALUE)));
     }
 }

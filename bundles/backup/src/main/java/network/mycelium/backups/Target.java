@@ -22,6 +22,8 @@ import network.mycelium.support.json.Fields;
 /// @param location as restic's `--repo`
 /// @param environment the credentials of its backend
 record Target(String location, Map<String, String> environment, String password) {
+    static final String KEY_HINT = "RESTIC_KEY_HINT";
+
     /// Variables of restic's backends. Others could change which program runs, or which repository it opens.
     private static final Pattern VARIABLE = Pattern.compile(
             "(AWS|B2|AZURE|GOOGLE|OS|ST|RCLONE|RESTIC_REST)_\\w+|RESTIC_CACERT|SSL_CERT_FILE|(HTTPS?|NO)_PROXY");
@@ -53,6 +55,13 @@ record Target(String location, Map<String, String> environment, String password)
             variables.put(line.group(1), quoted == null ? line.group(4) : quoted);
         }
         return variables;
+    }
+
+    /// The environment as the operator gave it.
+    Map<String, String> credentials() {
+        Map<String, String> given = new TreeMap<>(environment);
+        given.remove(KEY_HINT);
+        return given;
     }
 
     /// Empty unless the repository is in this host's file system.

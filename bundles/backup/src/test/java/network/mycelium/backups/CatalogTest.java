@@ -111,6 +111,21 @@ class CatalogTest {
     }
 
     @Test
+    void a_series_that_may_be_a_rehearsal_is_named_and_any_later_backup_of_the_original_is_a_rival() {
+        run("s", "a", 0, HOME, "c/v");
+        run("s.t", "a", 1, HOME, "c/v");
+
+        assertThat(HomeRestore.origin(new Catalog(all), "s")).isEmpty();
+        assertThat(HomeRestore.origin(new Catalog(all), "s.t").orElseThrow())
+                .contains(day(1).toString(), "--series s.");
+
+        run("s", "b", 2, "c/w");
+        run("homeless", "x", 2, "c/w");
+
+        assertThat(new Catalog(all).candidates()).containsExactly("s", "s.t");
+    }
+
+    @Test
     void a_restore_takes_the_newest_of_each_item_and_knows_which_were_deleted_or_of_former_members() {
         run("s", "gone", 0, "c/former");
         run("s", "b", 0, "c/moved", "c/deleted", "c/failing");

@@ -151,6 +151,16 @@ class DataRestoreTest {
     }
 
     @Test
+    void a_rehearsal_restores_everything_and_schedules_no_backups() throws Exception {
+        RestorePlan.read(home).rehearsal().write(home);
+
+        restore.proceed();
+
+        assertThat(restored).containsExactly("keys", "a", "b");
+        assertThat(Schedule.parse(schedule).isOn()).isFalse();
+    }
+
+    @Test
     void a_failed_item_holds_up_no_other_and_is_retried_alone_after_new_nodes_joined() throws Exception {
         failing.add("a");
         assertThat(restore.proceed()).isEqualTo(Map.of("containers/a", "no space"));

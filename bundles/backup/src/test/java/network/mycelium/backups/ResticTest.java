@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mycelium.node.backup.BackupPart.Item;
 import org.junit.jupiter.api.BeforeEach;
@@ -99,6 +100,8 @@ class ResticTest {
                 readOnly.open(readOnly.catalog().newest().get("c/v").id(), "c/v")) {
             assertThat(in).hasBinaryContent(new byte[] {7});
         }
+        restic.checkWritable();
+        assertThatThrownBy(readOnly::checkWritable).hasMessageContaining("read-only file system");
         assertThatThrownBy(() -> readOnly.store("host", "file", List.of(), out -> out.write(1)))
                 .hasMessageContaining("read-only file system")
                 .hasMessageNotContaining("runtime.");
@@ -122,6 +125,24 @@ class ResticTest {
 
         assertThatThrownBy(new Restic(program.toString(), target, temp, InstantSource.system())::catalog)
                 .hasMessageContaining("no such bucket");
+    }
+
+    @Test
+    void backups_after_a_restore_keep_their_credentials_if_those_of_the_restore_cannot_write() throws IOException {
+        Path program = Files.writeString(temp.resolve("guarded"), """
+                #!/bin/sh
+                [ "$B2_ACCOUNT_KEY" = reader ] || exit 0
+                for i in 1 2 3; do echo "Save(<lock/1a>) returned error, retrying after $i: Access Denied" >&2; done
+                exec sleep 900
+                """);
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        Function<String, Target> with = key -> new Target("b2:home", Map.of("B2_ACCOUNT_KEY", key), "p");
+        var reader = new Restic(program.toString(), with.apply("reader"), temp, InstantSource.system());
+
+        assertThatThrownBy(reader::checkWritable).hasMessageContaining("Access Denied");
+        assertThat(reader.writableOr(with.apply("old"))).isEqualTo(with.apply("old"));
+        assertThat(reader.with(with.apply("new")).writableOr(with.apply("old"))).isEqualTo(with.apply("new"));
+        assertThat(reader.writableOr(target)).isEqualTo(reader.target());
     }
 
     @Test

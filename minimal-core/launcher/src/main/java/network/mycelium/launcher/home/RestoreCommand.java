@@ -28,7 +28,7 @@ public record RestoreCommand(Path home, Path file, String passphrase) {
     private static final String USAGE = """
             Usage: mycelium restore FILE [--home DIR] [--passphrase-file FILE|-]
                    mycelium restore --from TARGET --passphrase-file FILE|- [--env-file FILE] [--home DIR]
-                                    [--at TIME] [--series SERIES] [--code FILE]""";
+                                    [--at TIME] [--series SERIES] [--code FILE] [--rehearse]""";
 
     /// @param home what was named before the command, or the usual one
     /// @param words behind the command
