@@ -44,6 +44,10 @@ class NetworkBackupIT {
             volumes: {files: {}, own: {}}
             """;
 
+    private static final String MOVING = """
+            {"name": "moving", "image": "busybox", "command": ["sleep", "100000"],
+             "volumes": [{"kind": "network", "source": "d", "target": "/d"}]}""";
+
     @TempDir
     Path temp;
 
@@ -191,6 +195,54 @@ class NetworkBackupIT {
             assertThat(in(restored, "web.p", "cat /files/file")).isEqualTo("one");
             restored.ok("mycelium volume choose late_data founder --empty --yes");
             restored.awaitAnswer("/data", "container", "exec", "late", "--", "ls", "-d", "/data");
+        }
+    }
+
+    @Test
+    void a_rehearsal_brings_a_network_volume_back_and_names_the_data_of_each_node() throws Exception {
+        try (var network = new ContainerNetwork(temp, 2)) {
+            HostShell founder = shell(network, 0);
+            HostShell member = shell(network, 1);
+            Path path = Files.createDirectory(temp.resolve("in"));
+            for (NodeProcess node : network.nodes) {
+                Files.writeString(node.home.resolve("config/container-paths"), path + "\n");
+            }
+            network.push("busybox");
+            TestNetwork.direct(network.nodes.getFirst(), "spores");
+            TestNetwork.direct(network.nodes.getFirst(), "ipfs");
+            deploy(network, "each" + SLEEP + " --replicas all --volume d:/d --volume %s:/in".formatted(path));
+            founder.ok("mycelium node maintenance 30");
+            member.awaitAnswer("T", "network", "nodes");
+            Files.writeString(temp.resolve("moving.json"), MOVING);
+            founder.ok("mycelium deploy -f moving.json --wait 300");
+            founder.ok("mycelium node maintenance off");
+            founder.ok(SCHEDULE + " --keep last=20");
+            founder.awaitAnswer("node/home/founder", "backup", "list");
+            // After the keys were backed up.
+            in(founder, "moving", "echo late >/d/file");
+            founder.ok("mycelium scale moving 0");
+            await().atMost(Duration.ofMinutes(5))
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(() -> !founder.ok("mycelium spore locks").contains("moving_d"));
+            assertThat(member.ok("mycelium backup run")).contains("containers/network/moving_d");
+            assertThat(founder.refused(SCHEDULE + " --keep last=1")).contains("deletes", "--yes");
+            assertThat(founder.send("node", "health")).doesNotContain("last=1,");
+            network.cutPower(0);
+            network.cutPower(1);
+
+            var restored = new HostShell(network.laboratory.add(), temp.resolve("restored"), temp);
+            assertThat(restored.ok(RESTORE + " --rehearse"))
+                    .contains("`volume choose each founder`", "containers/volume/each_d/node1-")
+                    .doesNotContain("each_d/founder-");
+            restored.ok("mycelium scale moving 1");
+            restored.awaitAnswer("late", "container", "exec", "moving", "--", "cat", "/d/file");
+            Files.writeString(restored.home().resolve("config/container-paths"), path + "\n");
+            restored.awaitAnswer("without " + path, "container", "services");
+            restored.ok("mycelium volume choose each founder --yes");
+            restored.awaitAnswer("/in", "container", "exec", "each", "--", "ls", "-d", "/in");
+            assertThat(restored.ok("restic -r repository -p passphrase snapshots --json"))
+                    .doesNotContainPattern("series=\\w+\\.");
+            assertThat(restored.ok(SCHEDULE + " --at 04:00")).contains("--every 1d --at 04:00 --keep last=20,");
         }
     }
 

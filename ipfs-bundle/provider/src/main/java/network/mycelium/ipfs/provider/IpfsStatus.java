@@ -93,7 +93,8 @@ public final class IpfsStatus implements StatusLine, HealthCheck, MetricSource {
                 .limit(MAX_NAMED)
                 .forEach(pin -> problems.add(new Problem(
                         "the pin %s is %s, %s".formatted(pin.root(), pin.state().text(), pin.reason()),
-                        "see `ipfs why %s`; bring its nodes back, or add a node with space".formatted(pin.root()))));
+                        "see `ipfs why %s`; bring its nodes back, add a node with space, or remove the pins of a revoked member with `ipfs pin rm --of NODE`"
+                                .formatted(pin.root()))));
         if (unwell.size() > MAX_NAMED) {
             problems.add(new Problem(
                     "%d more pins lack replicas".formatted(unwell.size() - MAX_NAMED), "`ipfs replicas` lists all"));

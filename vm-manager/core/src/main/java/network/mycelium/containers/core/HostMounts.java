@@ -24,10 +24,7 @@ public final class HostMounts {
     public static SortedMap<String, Boolean> of(Deployment deployment) {
         SortedMap<String, Boolean> paths = new TreeMap<>();
         for (Volume volume : deployment.volumes()) {
-            if (volume.kind() == Volume.Kind.HOST
-                    && volume.options().pin()
-                    && deployment.replicas() != Deployment.EVERYWHERE
-                    && mayHaveData(volume.source())) {
+            if (hasData(volume) && deployment.replicas() != Deployment.EVERYWHERE) {
                 paths.merge(normalized(volume.source()), !volume.readOnly(), Boolean::logicalOr);
             }
         }
@@ -40,6 +37,20 @@ public final class HostMounts {
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /// Those that it writes to if it runs on every node.
+    public static List<String> writtenEverywhere(Deployment deployment) {
+        return deployment.volumes().stream()
+                .filter(volume ->
+                        deployment.replicas() == Deployment.EVERYWHERE && hasData(volume) && !volume.readOnly())
+                .map(volume -> normalized(volume.source()))
+                .distinct()
+                .toList();
+    }
+
+    private static boolean hasData(Volume volume) {
+        return volume.kind() == Volume.Kind.HOST && volume.options().pin() && mayHaveData(volume.source());
     }
 
     public static boolean mayHaveData(String source) {

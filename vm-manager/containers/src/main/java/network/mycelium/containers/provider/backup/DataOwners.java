@@ -17,6 +17,7 @@ import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.UndeployedData;
 import network.mycelium.containers.provider.volume.VolumeName;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 
@@ -47,7 +48,11 @@ record DataOwners(
         if (item.kind() == Kind.DISK) {
             return instance.equals(item.name());
         }
-        Volume.Kind kind = item.kind() == Kind.REPLICATED ? Volume.Kind.REPLICATED : Volume.Kind.LOCAL;
+        Volume.Kind kind = switch (item.kind()) {
+            case REPLICATED -> Volume.Kind.REPLICATED;
+            case NETWORK -> Volume.Kind.NETWORK;
+            default -> Volume.Kind.LOCAL;
+        };
         return pinned.deployed(instance)
                 .flatMap(deployment -> VolumeName.parse(item.name()).flatMap(name -> name.in(deployment)))
                 .filter(volume -> volume.kind() == kind)
@@ -60,6 +65,16 @@ record DataOwners(
                 && identity.member(PeerId.parse(peer))
                         .filter(member -> !member.revoked())
                         .isPresent();
+    }
+
+    /// Whether an item is named after a node that is no longer a member. Such a name ends as a peer ID of the node.
+    boolean isOfLostNode(ItemName item) {
+        String id = item.copy().substring(item.copy().lastIndexOf('-') + 1);
+        return item.copy().contains("-")
+                && identity.members().stream()
+                        .filter(member -> !member.revoked())
+                        .flatMap(Member::keys)
+                        .noneMatch(key -> key.toString().endsWith(id));
     }
 
     /// The node that a replica is bound to.

@@ -11,6 +11,7 @@ record ItemName(Kind kind, String name, String copy) {
     /// In the order in which they are restored.
     enum Kind {
         IMAGES,
+        NETWORK,
         REPLICATED,
         VOLUME,
         DISK

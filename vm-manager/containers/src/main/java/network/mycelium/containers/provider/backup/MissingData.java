@@ -20,7 +20,8 @@ import network.mycelium.containers.provider.volume.PinnedPaths;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.provider.volume.Volumes;
 
-/// Names the data that workloads wait for after a restore, because no backup had it.
+/// Names the data that workloads wait for after a restore, because no backup had it, and the items that
+/// this node has no place for.
 record MissingData(Volumes volumes, ReplicatedCopies copies, DiskBackups disks, DataOwners owners) {
     /// See [network.mycelium.node.backup.BackupPart#missing].
     List<String> find(List<String> stored, String node) throws IOException {
@@ -31,6 +32,7 @@ record MissingData(Volumes volumes, ReplicatedCopies copies, DiskBackups disks, 
         Set<String> lines = new TreeSet<>();
         for (Deployment deployment : owners.pinned().deployed()) {
             lines.addAll(replicated(deployment, expected));
+            lines.addAll(everywhere(deployment, stored, node));
             List<StateBinding> replicas = owners.states().bindings(Directed.COMPONENT + "/" + deployment.instance());
             for (StateBinding replica : replicas) {
                 if (waits(replica) && replica.replica() < Math.max(1, deployment.replicas())) {
@@ -41,7 +43,36 @@ record MissingData(Volumes volumes, ReplicatedCopies copies, DiskBackups disks, 
             }
         }
         lines.addAll(undeployedPaths(node));
+        List<ItemName> items = new ArrayList<>();
+        for (String item : stored) {
+            if (item.startsWith("volume/") || item.startsWith("disk/")) {
+                items.add(ItemName.parse(item));
+            }
+        }
+        lines.addAll(new OtherCopies(owners::isOfLostNode, owners::users).find(items));
         return List.copyOf(lines);
+    }
+
+    private List<String> everywhere(Deployment deployment, List<String> stored, String node) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String name : owners.pinned().everywhere().lacking(deployment)) {
+            if (name.startsWith("/")) {
+                lines.add(hostPath(name, deployment.instance(), node));
+            } else if (!hasOwn(stored, name)) {
+                lines.add("%s of this node is in no backup: `volume choose %1$s %s --empty` starts it empty."
+                        .formatted(name, node));
+            }
+        }
+        return lines;
+    }
+
+    private boolean hasOwn(List<String> stored, String volume) throws IOException {
+        for (String item : stored) {
+            if (item.startsWith("volume/" + volume + "/") && !owners.isOfLostNode(ItemName.parse(item))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean waits(StateBinding replica) {

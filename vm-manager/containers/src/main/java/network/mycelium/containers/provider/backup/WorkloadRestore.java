@@ -21,6 +21,7 @@ import network.mycelium.containers.provider.backup.ItemName.Kind;
 import network.mycelium.containers.provider.machine.DiskBackups;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.provider.replicated.ReplicatedImports;
+import network.mycelium.containers.provider.volume.NetworkBackups;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.node.backup.BackupPart.Stored;
@@ -30,6 +31,7 @@ record WorkloadRestore(
         ImageArchive images,
         VolumeStore store,
         ReplicatedCopies copies,
+        NetworkBackups network,
         DiskBackups disks,
         DataOwners owners,
         Path scratch) {
@@ -45,7 +47,9 @@ record WorkloadRestore(
     }
 
     /// See [network.mycelium.node.backup.BackupPart#restore].
-    Map<String, String> all(List<Stored> items, String node) throws IOException {
+    ///
+    /// @param isHolding whether workloads still wait for the restore
+    Map<String, String> all(List<Stored> items, String node, boolean isHolding) throws IOException {
         Map<String, String> failures = new TreeMap<>();
         List<Local> locals = new ArrayList<>();
         for (Stored item : items) {
@@ -55,6 +59,7 @@ record WorkloadRestore(
                 if (item.current() || !users.isEmpty()) {
                     switch (name.kind()) {
                         case IMAGES -> readImages(item, name.name().equals(node));
+                        case NETWORK -> network.restore(name.name(), item, isHolding);
                         case REPLICATED -> replicated(item, name.name());
                         case VOLUME, DISK -> locals.add(new Local(item, name, users));
                     }
@@ -106,7 +111,7 @@ record WorkloadRestore(
     private List<Local> select(List<Local> all, String node, Map<String, String> failures) {
         Map<List<Object>, List<Local>> byName = all.stream()
                 .filter(one -> !isInUseElsewhere(one))
-                // What a deployment for all nodes had on a lost node is not wanted on this one.
+                // What a deployment for all nodes had on a lost node is not wanted on this one. MissingData names it.
                 .filter(one -> one.name.copy().equals(node)
                         || one.users.stream().noneMatch(user -> user.signed().concernsAll()))
                 .collect(Collectors.groupingBy(one -> List.of(one.name.kind(), one.name.name())));
@@ -221,6 +226,12 @@ record WorkloadRestore(
                 addVolume(item, aside);
                 yield "It is the retained volume %s.%n`volume restore %s %1$s` switches to it."
                         .formatted(aside, name.name());
+            }
+            case NETWORK -> {
+                VolumeName volume = VolumeName.parse(name.name())
+                        .orElseThrow(() -> new IOException("invalid volume name " + name.name()));
+                yield "It is the retained volume %s.%n`volume export %1$s FILE` writes its files to a tar file."
+                        .formatted(network.restoreBeside(volume, item));
             }
             case DISK -> {
                 try (Staging staging = Staging.in(scratch)) {

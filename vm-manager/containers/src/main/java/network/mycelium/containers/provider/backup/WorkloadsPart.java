@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.backup;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,12 +24,15 @@ import network.mycelium.containers.provider.machine.DiskBackups;
 import network.mycelium.containers.provider.machine.DiskInventory;
 import network.mycelium.containers.provider.machine.NodeDisks;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.volume.NetworkBackups;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.backup.BackupPart;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -45,11 +49,14 @@ public final class WorkloadsPart implements BackupPart {
     private final InstanceStates states;
     private final Director director;
     private final Path scratch;
+    private final Path restoring;
+    private final NetworkBackups network;
     private final WorkloadRestore restore;
     private final MissingData missing;
 
     @Activate
     public WorkloadsPart(
+            BundleContext context,
             @Reference Engine engine,
             @Reference Volumes volumes,
             @Reference PinnedVolumes pinned,
@@ -69,11 +76,13 @@ public final class WorkloadsPart implements BackupPart {
         this.states = states;
         this.director = director;
         this.scratch = engine.home().resolve("backup");
+        this.restoring = Path.of(context.getProperty("mycelium.home"), RESTORING);
+        this.network = new NetworkBackups(volumes);
         Folders.remove(scratch);
         var owners = new DataOwners(director, states, pinned, identity, engine.node());
         this.missing = new MissingData(volumes, copies, this.disks, owners);
         this.restore = new WorkloadRestore(
-                new ImageArchive(engine.images().store()), store, copies, this.disks, owners, scratch);
+                new ImageArchive(engine.images().store()), store, copies, network, this.disks, owners, scratch);
     }
 
     @Override
@@ -110,6 +119,10 @@ public final class WorkloadsPart implements BackupPart {
                         copy.bytes(),
                         staging -> snapshot(copy.name(), staging)));
             }
+        }
+        for (VolumeInfo volume : network.own()) {
+            items.add(new Item(
+                    new ItemName(Kind.NETWORK, volume.name(), "").toString(), out -> network.write(volume, out)));
         }
         return items;
     }
@@ -188,7 +201,7 @@ public final class WorkloadsPart implements BackupPart {
 
     @Override
     public Map<String, String> restore(List<Stored> items, String node) throws IOException {
-        return restore.all(items, node);
+        return restore.all(items, node, Files.exists(restoring));
     }
 
     @Override

@@ -47,7 +47,14 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
             if (deployment.discovery().isService() && views.containsKey(deployment.key())) {
                 wanted = views.get(deployment.key()).wanted();
             }
-            List<String> problems = new ArrayList<>(ReportedProblems.of(director, directive, nodes));
+            boolean isPlaced = deployment.replicas() > 0
+                    && deployment.machine().isEmpty()
+                    && serving.stream()
+                                    .filter(one -> one.revision() == deployment.revision())
+                                    .count()
+                            >= wanted;
+            List<String> problems = new ArrayList<>(ReportedProblems.of(
+                    director, directive, isPlaced ? ReportedProblems.withoutUnfit(nodes, directive) : nodes));
             services.unpublished(deployment).forEach((node, why) -> problems.add(name(node) + ": " + why));
             serving.stream()
                     .map(Replica::node)

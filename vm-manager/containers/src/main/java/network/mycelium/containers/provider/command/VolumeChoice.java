@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.component.Director;
@@ -52,6 +53,9 @@ record VolumeChoice(
             return undeployed(a, name, node);
         }
         Deployment found = named.get();
+        if (found.replicas() == Deployment.EVERYWHERE) {
+            return everywhere(found, node, a);
+        }
         if (!isPinned(found)) {
             throw new IllegalArgumentException(
                     "%s has no local volume or writable host path. See `volume list`.".formatted(name));
@@ -69,6 +73,31 @@ record VolumeChoice(
                 .orElseThrow();
         int replica = found.replication().ordinal().orElseGet(() -> replica(a, whole));
         return choose(whole, replica, node, empty, a.has("--yes"));
+    }
+
+    /// Each node has its own data, so the choice only ends the wait of a restored node.
+    private String everywhere(Deployment deployment, NodeReport node, Arguments a)
+            throws IOException, CommandException {
+        String instance = deployment.instance();
+        if (!states.acquire(key(instance)).owner().equals(node.peer())) {
+            throw new IllegalArgumentException("%s runs on every node, each with its own data. Run this command on %s."
+                    .formatted(instance, node.name()));
+        }
+        List<String> lacking = pinned.everywhere().lacking(deployment);
+        if (lacking.isEmpty()) {
+            return "%s waits for no data on %s.".formatted(instance, node.name());
+        }
+        Set<String> paths = new TreeSet<>(HostMounts.writtenEverywhere(deployment));
+        String volumes = lacking.stream().filter(one -> !paths.contains(one)).collect(Collectors.joining(", "));
+        if (!volumes.isEmpty() && !a.has("--empty")) {
+            throw lacks(node, volumes);
+        }
+        String plan = "run on %s.".formatted(node.name())
+                + (volumes.isEmpty() ? "" : " It starts with an empty %s.".formatted(volumes))
+                + (paths.isEmpty() ? "" : " " + finds(node, paths));
+        Confirmation.requireYes(a.has("--yes"), "%s would %s".formatted(instance, plan));
+        pinned.everywhere().accept(deployment);
+        return "%s will %s".formatted(instance, plan);
     }
 
     /// A deployment that mounts a local volume, or writes to a host path. One that waits for its node comes first.
@@ -245,9 +274,7 @@ record VolumeChoice(
                 ? volumePlan(deployment, replica, node, empty)
                 : "run on %s.".formatted(node.name());
         Set<String> paths = HostMounts.of(deployment).keySet();
-        return paths.isEmpty() || owners(deployment, replica).contains(node.peer())
-                ? volumes
-                : volumes + " " + finds(node, paths);
+        return paths.isEmpty() ? volumes : volumes + " " + finds(node, paths);
     }
 
     static String finds(NodeReport node, Set<String> paths) {

@@ -21,6 +21,15 @@ public final class ReportedProblems {
                 .toList();
     }
 
+    /// The nodes that have not turned a deployment down. The others do not matter once all its replicas serve.
+    public static List<NodeReport> withoutUnfit(List<NodeReport> nodes, Directive directive) {
+        return nodes.stream()
+                .filter(node -> node.components().stream()
+                        .noneMatch(one -> one.component().equals(directive.key())
+                                && one.state().equals("UNFIT")))
+                .toList();
+    }
+
     /// What one node reports. Reports about the rollout of an earlier directive are omitted.
     public static Stream<String> on(NodeReport node, Directive directive) {
         return node.components().stream()

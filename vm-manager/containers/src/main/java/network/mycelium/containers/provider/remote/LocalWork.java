@@ -70,10 +70,7 @@ final class LocalWork {
                     .write(machines.run(request.container(), request.machine()).getBytes(StandardCharsets.UTF_8));
             return 0;
         }
-        Container container = containers
-                .find(request.container())
-                .orElseThrow(() -> new RuntimeFault(
-                        "There is no container %s on this node. See `container list`".formatted(request.container())));
+        Container container = containers.find(request.container()).orElseThrow(() -> missing(request.container()));
         if (request.status()) {
             caller.out().write(TaskReport.of(container).toBytes());
             return 0;
@@ -108,9 +105,16 @@ final class LocalWork {
 
     private static int restart(LocalContainers replicas, String name) throws RuntimeFault {
         if (!replicas.replace(name)) {
-            throw new RuntimeFault("There is no container %s on this node. See `container list`".formatted(name));
+            throw missing(name);
         }
         return 0;
+    }
+
+    /// Callers also ask the node on which a replica waits to start.
+    private static RuntimeFault missing(String name) {
+        return new RuntimeFault(
+                "There is no container %s on this node. If it has not started, `container services` says why"
+                        .formatted(name));
     }
 
     /// Reads a container's log as it comes, and those of all that take its place here.

@@ -95,6 +95,10 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
             // First, so that a replica that has not run yet goes to a node that has its paths.
             volumes.checkPaths(deployment);
         }
+        List<String> lacking = volumes.everywhere.lacking(deployment);
+        if (!lacking.isEmpty()) {
+            throw new StateUnavailableException(restoredWithout(lacking) + "; see `node health`");
+        }
         long generation = 0;
         if (isPinned) {
             StateBinding binding = states.acquire(key);
@@ -122,6 +126,7 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                 volumes.paths().add(deployment.instance(), written, Instant.now());
                 volumes.paths().started(deployment.instance(), generation);
             }
+            volumes.everywhere.accept(deployment);
             if (isPinned) {
                 states.commit(key);
             }
@@ -154,8 +159,17 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
         }
     }
 
+    private static String restoredWithout(List<String> data) {
+        return "this node was restored from a backup, without " + String.join(", ", data);
+    }
+
+    public EverywhereData everywhere() {
+        return volumes.everywhere;
+    }
+
     /// See [Volumes#adopt].
     public Held adopt(Deployment deployment) throws IOException {
+        volumes.everywhere.accept(deployment);
         return volumes.adopt(deployment);
     }
 
@@ -335,6 +349,15 @@ public final class PinnedVolumes implements StateHolder, HealthCheck {
                 "%s does not start: %s".formatted(instance, why),
                 (why.equals(RESTORED_PATHS) ? "copy the files there, and" : "restore them with `volume import`, or")
                         + " run `volume choose %s NODE`".formatted(instance))));
+        for (String instance : volumes.everywhere.restored()) {
+            Optional<Deployment> deployment = deployed(instance);
+            List<String> lacking = deployment.isPresent() ? volumes.everywhere.lacking(deployment.get()) : List.of();
+            if (!lacking.isEmpty()) {
+                problems.add(new Problem(
+                        "%s does not start: %s".formatted(instance, restoredWithout(lacking)),
+                        "restore that data, and run `volume choose %s NODE` on this node".formatted(instance)));
+            }
+        }
         volumes.unsaved()
                 .forEach((name, why) -> problems.add(new Problem(
                         "the latest writes to %s are on this node only: %s".formatted(name, why),

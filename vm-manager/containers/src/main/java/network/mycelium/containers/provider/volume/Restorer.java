@@ -62,7 +62,11 @@ record Restorer(
             new OwnArchives(data).known(Set.of(cid));
             return cid;
         }
-        throw last;
+        throw new IOException(
+                ("No save of the volume %s is available: %s. If they are gone for good, `spore put %s CID` continues from"
+                                + " another save, and `spore delete %3$s` starts the volume empty")
+                        .formatted(name, last.getMessage(), VolumeClaim.KEYS + name),
+                last);
     }
 
     /// The fault is this node's, so an older archive must not take the place of this one.

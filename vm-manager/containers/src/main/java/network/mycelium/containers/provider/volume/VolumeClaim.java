@@ -17,8 +17,8 @@ import network.mycelium.spores.Transaction.Operation.Put;
 /// One node's right to a volume of the network: a lock of the primary spore, and what all nodes know of the volume. For
 /// one thread at a time.
 final class VolumeClaim implements AutoCloseable {
-    private static final String KEYS = "containers/volumes/";
-    private static final String LOCKS = "containers/volume-locks/";
+    static final String KEYS = "containers/volumes/";
+    static final String LOCKS = "containers/volume-locks/";
     /// How long a dead holder keeps others out.
     private static final Duration LIFE = Duration.ofSeconds(15);
     /// How long the holder before may take to put it back.
@@ -34,6 +34,9 @@ final class VolumeClaim implements AutoCloseable {
     private static final String AFTER = " after ";
     /// The prefix of an archive that the next holder could not load, and therefore skipped.
     private static final String PASSED = "!";
+
+    /// Precedes what was said of a volume, while its backup is being restored.
+    static final String RESTORING = "restoring ";
 
     private static final int MOST_PASSED = 8;
 
@@ -63,6 +66,11 @@ final class VolumeClaim implements AutoCloseable {
             Optional<KeyValue> known = coordination.get().get(KEYS + name);
             revision = known.map(KeyValue::modified).orElse(0L);
             String text = known.map(KeyValue::text).orElse("");
+            if (text.startsWith(RESTORING)) {
+                throw new IOException(
+                        "The volume %s waits for its backup; see `node health`. Without that, `spore delete %s` starts it empty"
+                                .formatted(name, KEYS + name));
+            }
             if (text.startsWith(UNSAVED)) {
                 String[] parts = text.substring(UNSAVED.length()).split(AFTER, 2);
                 lastSave = Stream.of(parts).skip(1).findFirst();
@@ -80,6 +88,23 @@ final class VolumeClaim implements AutoCloseable {
                 session.close();
             }
         }
+    }
+
+    /// The CIDs that the value of a volume's key names, the newest first.
+    static List<String> saves(String text) {
+        if (text.startsWith(UNSAVED)) {
+            return Stream.of(text.split(AFTER, 2)).skip(1).toList();
+        }
+        return text.startsWith(RESTORING)
+                ? List.of()
+                : Stream.of(text.split(" "))
+                        .filter(cid -> !cid.isEmpty() && !cid.startsWith(PASSED))
+                        .toList();
+    }
+
+    /// Whether the value of a volume's key says that its last writes are on one node alone.
+    static boolean isUnsaved(String text) {
+        return text.startsWith(UNSAVED);
     }
 
     private void throwIfElsewhere(String holder, String node) throws ElsewhereException {

@@ -87,12 +87,13 @@ public final class Volumes {
     private final VolumeStore store;
     private final ContentFolders folders;
     private final PathRecords paths;
-    private final SealedStatements sealed;
+    final EverywhereData everywhere;
+    final SealedStatements sealed;
     private final Supplier<String> node;
     /// The archives of volumes of the network that ended here, by the volumes' names.
     private final Map<String, String> last = new ConcurrentHashMap<>();
 
-    private final Map<String, VolumeSaver> savers = new ConcurrentHashMap<>();
+    final Map<String, VolumeSaver> savers = new ConcurrentHashMap<>();
 
     private volatile Duration interval;
     private volatile Config config;
@@ -141,6 +142,7 @@ public final class Volumes {
         this.folders = new ContentFolders(home.resolve("state/containers/content"));
         this.paths = new PathRecords(
                 home.resolve("state/containers/host-paths"), new PathUsers(home.resolve("state/host-path-users")));
+        this.everywhere = new EverywhereData(home, store);
         this.sealed = sealed;
     }
 

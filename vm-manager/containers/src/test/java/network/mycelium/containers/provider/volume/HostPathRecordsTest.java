@@ -17,13 +17,17 @@ import network.mycelium.component.state.InstanceStates;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateCopy;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A node remembers which deployments have written to its paths.
 class HostPathRecordsTest {
@@ -104,6 +108,39 @@ class HostPathRecordsTest {
             start(db);
             assertThat(listed()).containsExactly("containers/db PRIMARY");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"host, false, true", "host, true, false", "local, false, true"})
+    void on_a_restored_node_a_deployment_for_all_nodes_waits_for_its_data(String kind, boolean readOnly, boolean waits)
+            throws IOException {
+        String source = kind.equals("host") ? data.toString() : "d";
+        var directing = new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
+        var mount = Map.of("kind", kind, "source", source, "target", "/d", "readOnly", readOnly);
+        Directive all = directing.directive(directing.changed(
+                Map.of("name", "all", "image", "a", "replicas", "all", "volumes", List.of(mount)), true));
+        directives.add(all);
+        Deployment deployment = DeploymentDirectives.document(all).deployment();
+        if (kind.equals("host")) {
+            start(all);
+            start(all);
+        } else {
+            volumes().everywhere.accept(deployment);
+        }
+        // No backup has this directory.
+        Folders.remove(temp.resolve("state/containers"));
+
+        if (waits) {
+            assertThatThrownBy(() -> start(all))
+                    .hasMessageContaining("without " + (kind.equals("host") ? source : "all_d"));
+            assertThat(new PinnedVolumes(volumes(), Fakes.of(InstanceStates.class, Map.of()), director)
+                            .look()
+                            .problems())
+                    .hasSize(1);
+            volumes().everywhere.accept(deployment);
+        }
+        assertThat(volumes().everywhere.lacking(deployment)).isEmpty();
+        assertThat(listed()).isEmpty();
     }
 
     @Test
