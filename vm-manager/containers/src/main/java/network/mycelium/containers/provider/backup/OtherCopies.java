@@ -28,7 +28,11 @@ record OtherCopies(Predicate<ItemName> isOfLostNode, Function<ItemName, List<Use
     private List<ItemName> others(List<ItemName> rivals) {
         List<User> all = users.apply(rivals.getFirst());
         if (all.isEmpty()) {
-            return rivals.size() > 1 ? rivals : List.of();
+            // One volume also has several items: this node backs up under its own name what it has restored.
+            boolean hasSeveral = rivals.stream().filter(isOfLostNode).count() > 1;
+            return rivals.stream()
+                    .filter(one -> isOfLostNode.test(one) ? hasSeveral : one.replica() > 0 && rivals.size() > 1)
+                    .toList();
         }
         return all.stream().anyMatch(user -> user.signed().concernsAll())
                 ? rivals.stream().filter(isOfLostNode).toList()

@@ -21,7 +21,10 @@ class OtherCopiesTest {
         "all, a-1,",
         "one, a-1 b-2,",
         "none, b-2 c-3, b-2 c-3",
-        "none, b-2,"
+        "none, b-2,",
+        "none, a-1 b-2,",
+        "none, 1 b-2,",
+        "none, 1 2, 2"
     })
     void the_items_that_no_replica_waits_for_are_named(String replicas, String copies, String expected) {
         var directive = new Directive(
@@ -36,7 +39,7 @@ class OtherCopiesTest {
                 List.of());
         List<User> users = replicas.equals("none") ? List.of() : List.of(new User(directive, directive, 0));
 
-        List<String> lines = new OtherCopies(item -> !item.copy().startsWith("a"), _ -> users)
+        List<String> lines = new OtherCopies(item -> item.copy().matches("[bc]-."), _ -> users)
                 .find(Stream.of(copies.split(" "))
                         .map(copy -> new ItemName(Kind.VOLUME, "x_d", copy))
                         .toList());
