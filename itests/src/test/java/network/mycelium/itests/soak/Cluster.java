@@ -158,13 +158,15 @@ final class Cluster {
 
     /// The failing health checks of a node.
     List<JSONObject> problems(int host) throws IOException {
+        return health(host).stream().filter(row -> !row.getBoolean("well")).toList();
+    }
+
+    List<JSONObject> health(int host) throws IOException {
         NodeProcess.Answer health = send(host, "node", "health", "--json");
         if (!health.out().startsWith("[")) {
             throw new IOException("`node health` on %s: %s".formatted(name(host), health.err()));
         }
-        return rows(health.out()).stream()
-                .filter(row -> !row.getBoolean("well"))
-                .toList();
+        return rows(health.out());
     }
 
     ConditionFactory await(String what) {

@@ -88,7 +88,7 @@ final class StatusCheck implements AutoCloseable {
         }
     }
 
-    /// A service that does not respond has to be named with a cause, and has to fail a health check.
+    /// A service that does not respond has to be named with a cause, and health has to fail or to name it.
     private Optional<String> compare(int host, Service service) {
         String failure;
         try {
@@ -99,7 +99,9 @@ final class StatusCheck implements AutoCloseable {
                     "%s does not respond through %s (%s)".formatted(service.name(), cluster.name(host), e.getMessage());
         }
         try {
-            if (cluster.problems(host).isEmpty()) {
+            if (cluster.health(host).stream()
+                    .noneMatch(check -> !check.getBoolean("well")
+                            || check.optString("detail").matches(".*no ready replica: .*" + service.name() + ".*"))) {
                 return Optional.of(failure + ", whose health checks pass");
             }
             NodeProcess.Answer services = cluster.send(host, "container", "services", "--json");

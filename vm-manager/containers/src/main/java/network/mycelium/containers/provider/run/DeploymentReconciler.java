@@ -345,7 +345,7 @@ final class DeploymentReconciler {
 
     /// Restarts the task at its driver's request, as after a change of its secrets or the end of its grant.
     void restartTask() {
-        LOG.log(Level.INFO, "Restarting {0}, because its configuration changed", instance);
+        LOG.log(Level.INFO, "Restarting {0}, because its configuration, a volume or its grant changed", instance);
         restart(false);
     }
 

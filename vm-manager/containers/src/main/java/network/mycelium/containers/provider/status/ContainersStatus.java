@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import network.mycelium.component.InstanceHealth.State;
+import network.mycelium.containers.network.Replica;
+import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.run.LocalDeployments;
@@ -24,6 +26,8 @@ import org.osgi.service.component.annotations.Reference;
 /// How many containers run, what keeps others from it, and what all of them use.
 @Component
 public final class ContainersStatus implements StatusLine, HealthCheck, MetricSource {
+    private static final int MAX_NAMED = 5;
+
     private final Engine engine;
     private final LocalDeployments deployments;
     private final Services services;
@@ -51,12 +55,25 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
         long healthy = deployments.instances().values().stream()
                 .filter(each -> each.state() == State.HEALTHY)
                 .count();
+        List<ServiceView> all = services.all();
         return engine.problem()
-                .orElseGet(() -> "%d of %d ready, %d services"
-                        .formatted(
-                                healthy,
-                                deployments.instances().size(),
-                                services.all().size()));
+                .orElseGet(() -> "%d of %d ready, %d services%s"
+                        .formatted(healthy, deployments.instances().size(), all.size(), outages(all)));
+    }
+
+    /// They fail no check here, or one service would take all nodes out of a load balancer.
+    static String outages(List<ServiceView> services) {
+        List<String> keys = services.stream()
+                .filter(view -> view.wanted() > 0 && !view.ports().isEmpty())
+                .filter(view -> view.replicas().stream().noneMatch(Replica::serving))
+                .map(ServiceView::key)
+                .toList();
+        if (keys.isEmpty()) {
+            return "";
+        }
+        String named = String.join(", ", keys.subList(0, Math.min(MAX_NAMED, keys.size())));
+        return "; no ready replica: %s%s (see `container services`)"
+                .formatted(named, keys.size() > MAX_NAMED ? " and %d more".formatted(keys.size() - MAX_NAMED) : "");
     }
 
     @Override
