@@ -68,6 +68,20 @@ class EngineTest {
     }
 
     @Test
+    void validators_whose_disks_failed_start_again_by_themselves() {
+        nodes.name(1, 2, 3, 4);
+        nodes.start(1, 2, 3, 4);
+        awaitOpen(nodes.say("directive", "weather", 1));
+        nodes.all().forEach(TestNodes.Node::failDisk);
+
+        Document<Statement> wanted = nodes.say("directive", "tide", 1);
+        awaitOpen(wanted);
+        vote(wanted, true, 1, 2, 3);
+
+        awaitHolds(wanted);
+    }
+
+    @Test
     void what_a_quorum_wants_is_signed_by_all_and_holds() {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);

@@ -106,6 +106,13 @@ final class TestNodes implements AutoCloseable {
                     .start();
         }
 
+        /// Makes every write to a journal fail, until that is opened again.
+        void failDisk() {
+            stores.admin().stores().stream()
+                    .filter(store -> store.name().startsWith("epoch-"))
+                    .forEach(store -> stores.stores().close(store.name()));
+        }
+
         @Override
         public List<Epoch> epochs() {
             synchronized (TestNodes.this) {

@@ -3,6 +3,7 @@ package network.mycelium.bft.provider.epoch;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
@@ -46,6 +47,7 @@ public final class EpochKeeper implements AutoCloseable {
 
     private static final SimplexConfig CONFIG =
             new SimplexConfig(SimplexConfig.DEFAULT.delta(), 1 << 20, 8 << 20, 8 << 20, 1 << 20);
+    private static final Duration RESTART = Duration.ofSeconds(10);
     private static final Logger LOG = System.getLogger(EpochKeeper.class.getName());
 
     private final Host host;
@@ -60,6 +62,8 @@ public final class EpochKeeper implements AutoCloseable {
     private volatile String why = "the component bft is starting";
     private boolean settled;
     private int asked;
+    /// When the validator was last seen not to have stopped, by [System#nanoTime].
+    private long running = System.nanoTime();
 
     /// @param admitted who may look on
     public EpochKeeper(
@@ -96,6 +100,7 @@ public final class EpochKeeper implements AutoCloseable {
     /// Sees how things stand, and does what is to be done.
     public void look() {
         try {
+            leaveIfStopped();
             Optional<Epoch> present = quorum.present();
             if (present.isEmpty()) {
                 leave();
@@ -107,6 +112,15 @@ public final class EpochKeeper implements AutoCloseable {
             }
         } catch (StorageException | UncheckedIOException | IllegalArgumentException e) {
             tell("this node's consensus data is unusable: " + e.getMessage());
+        }
+    }
+
+    /// A validator that has stopped starts again from its journal, as after a boot: the disk may have space by now.
+    private void leaveIfStopped() {
+        if (part == null || part.validator().stopped().isEmpty()) {
+            running = System.nanoTime();
+        } else if (System.nanoTime() - running >= RESTART.toNanos()) {
+            leave();
         }
     }
 

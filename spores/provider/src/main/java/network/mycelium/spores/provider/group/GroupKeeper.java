@@ -202,6 +202,10 @@ final class GroupKeeper implements PrimaryGroup, AutoCloseable {
         Optional<String> stopped = own.group().stopped();
         if (stopped.isPresent()) {
             tell("this node's Raft member has stopped: " + stopped.get());
+            // The next look starts it again from its journal, as after a boot: the disk may have space by now.
+            if (clock.getAsLong() - led >= leaderTimeoutMillis) {
+                leave(own);
+            }
         } else if (!status.leader().isEmpty()) {
             led = clock.getAsLong();
             wasLed = true;

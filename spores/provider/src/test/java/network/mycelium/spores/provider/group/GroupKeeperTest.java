@@ -92,6 +92,18 @@ class GroupKeeperTest {
     }
 
     @Test
+    void members_whose_disks_failed_start_again_by_themselves() throws Exception {
+        grow(3);
+        nodes.put("a", "1");
+        nodes.all.forEach(Node::failDisk);
+
+        nodes.put("b", "2");
+
+        assertThat(nodes.get("a")).contains("1");
+        nodes.awaitVoters(3);
+    }
+
+    @Test
     void nothing_is_lost_when_all_die() throws Exception {
         grow(3);
         nodes.put("a", "1");

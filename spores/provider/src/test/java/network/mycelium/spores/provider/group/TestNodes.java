@@ -108,6 +108,11 @@ final class TestNodes implements AutoCloseable {
             return this;
         }
 
+        /// Makes every write to a journal fail, until that is opened again.
+        void failDisk() {
+            stores.admin().stores().forEach(store -> stores.stores().close(store.name()));
+        }
+
         private Stores limited(Stores real) {
             return (Stores) Proxy.newProxyInstance(
                     Stores.class.getClassLoader(), new Class<?>[] {Stores.class}, (_, method, arguments) -> {
