@@ -59,8 +59,10 @@ class FrameworkNodeTest {
             throw new IOException("no disk");
         });
 
-        assertThat(reports.regression(BASELINE)).contains(new UpdatedNode.Regression("the health check stores reports: it is full", true));
-        assertThat(fails.regression(BASELINE)).contains(new UpdatedNode.Regression("the health check stores failed: no disk", true));
+        assertThat(reports.regression(BASELINE))
+                .contains(new UpdatedNode.Regression("the health check stores reports: it is full", true));
+        assertThat(fails.regression(BASELINE))
+                .contains(new UpdatedNode.Regression("the health check stores failed: no disk", true));
         assertThat(fails.baseline()).isEmpty();
     }
 

@@ -232,7 +232,11 @@ public final class Replication implements AutoCloseable {
     private void repair() {
         var all = list.ask(Pages::roots);
         newPins.observe(
-                all.stream().filter(root -> !root.wanted().isEmpty()).map(Root::cid).toList(), System.nanoTime());
+                all.stream()
+                        .filter(root -> !root.wanted().isEmpty())
+                        .map(Root::cid)
+                        .toList(),
+                System.nanoTime());
         ReplicationController.Plan plan = controller.plan(all, members(), threat);
         plan.keep().forEach((peer, roots) -> {
             if (peer.equals(self)) {

@@ -24,7 +24,9 @@ class NewPinsTest {
     @Test
     void a_pin_is_new_for_a_minute_and_for_as_long_as_a_slow_uplink_takes() {
         pins.observe(List.of(old), 0);
-        assertThat(pins.contains(fresh, 0, 5 * MINUTE)).as("before the next look").isTrue();
+        assertThat(pins.contains(fresh, 0, 5 * MINUTE))
+                .as("before the next look")
+                .isTrue();
         pins.observe(List.of(old, fresh), 5 * MINUTE);
         pins.observe(List.of(old, fresh), 6 * MINUTE - 1);
 

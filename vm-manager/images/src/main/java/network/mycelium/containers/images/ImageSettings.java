@@ -15,10 +15,16 @@ import network.mycelium.containers.images.unpack.UnpackRules;
 /// @param rules what layers may do
 /// @param imports a directory outside of `home` that also gets the names of imported images, so that a backup has them
 public record ImageSettings(
-        Path home, long quotaBytes, RegistrySettings registries, ImagePolicy policy, UnpackRules rules, Optional<Path> imports) {
+        Path home,
+        long quotaBytes,
+        RegistrySettings registries,
+        ImagePolicy policy,
+        UnpackRules rules,
+        Optional<Path> imports) {
     /// Every image may run, and only registries on the loopback are contacted.
     public static ImageSettings usual(Path home, long quotaBytes) {
-        return new ImageSettings(home, quotaBytes, RegistrySettings.USUAL, ImagePolicy.ANY, UnpackRules.USUAL, Optional.empty());
+        return new ImageSettings(
+                home, quotaBytes, RegistrySettings.USUAL, ImagePolicy.ANY, UnpackRules.USUAL, Optional.empty());
     }
 
     public ImageSettings with(RegistrySettings other) {

@@ -195,7 +195,8 @@ public final class Images implements AutoCloseable {
         }
         // Only its name is left, as after a restore. A registry's image of that name is another one.
         try {
-            return new Resolution(members.find(reference.pinned(imported.get().image().digest())), Optional.empty());
+            return new Resolution(
+                    members.find(reference.pinned(imported.get().image().digest())), Optional.empty());
         } catch (ImageFault e) {
             throw new ImageFault(
                     ("The image %s was imported on this node, which has lost it, and no reachable member has it."

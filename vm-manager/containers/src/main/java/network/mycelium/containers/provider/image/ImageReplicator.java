@@ -91,7 +91,10 @@ public final class ImageReplicator implements HealthCheck {
                             List.of("sync", "-f", directory.toString()), new byte[0], new ProcessTimeout(SYNC)));
         } catch (IOException e) {
             nextSync = System.nanoTime() + RECHECK.toNanos();
-            LOG.log(loop.isClosed() ? Level.DEBUG : Level.WARNING, "Unpacked layers are not synced: {0}", e.getMessage());
+            LOG.log(
+                    loop.isClosed() ? Level.DEBUG : Level.WARNING,
+                    "Unpacked layers are not synced: {0}",
+                    e.getMessage());
         }
     }
 

@@ -109,7 +109,8 @@ public final class Services {
         this.portProblems = new PortProblems(directory);
         this.presence = presence;
         this.imports = new ImportedServices(engine.addresses());
-        this.failures = new DialFailures(node -> host.connection(PeerId.parse(node)).isPresent(), System::nanoTime);
+        this.failures =
+                new DialFailures(node -> host.connection(PeerId.parse(node)).isPresent(), System::nanoTime);
         this.endpoints = new Endpoints(EndpointSettings.of(engine.node()), new NodeDialer(host, imports, failures));
         this.listening.add(deployments.listen(news::release));
         this.listening.add(directory.watchPacked(news::release));

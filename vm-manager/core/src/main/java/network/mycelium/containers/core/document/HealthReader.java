@@ -71,7 +71,8 @@ final class HealthReader {
     }
 
     /// @param ports those that are checked if the field names none
-    private static Health check(Fields parent, String name, List<Integer> ports, int startSeconds, boolean sparesStart) {
+    private static Health check(
+            Fields parent, String name, List<Integer> ports, int startSeconds, boolean sparesStart) {
         Fields fields = parent.object(name);
         Kind kind = fields.choice("kind", kind(fields));
         List<String> command = fields.texts("command", DeploymentReader.MOST_ITEMS);

@@ -12,7 +12,13 @@ import java.util.List;
 /// @param successes that many in a row make it healthy
 /// @param sparesStart whether a program that has never been healthy keeps running
 public record Health(
-        Check check, Duration startPeriod, Duration interval, Duration timeout, int failures, int successes, boolean sparesStart) {
+        Check check,
+        Duration startPeriod,
+        Duration interval,
+        Duration timeout,
+        int failures,
+        int successes,
+        boolean sparesStart) {
     /// What is tried.
     public sealed interface Check {}
 
@@ -48,8 +54,7 @@ public record Health(
         }
     }
 
-    public Health(
-            Check check, Duration startPeriod, Duration interval, Duration timeout, int failures, int successes) {
+    public Health(Check check, Duration startPeriod, Duration interval, Duration timeout, int failures, int successes) {
         this(check, startPeriod, interval, timeout, failures, successes, false);
     }
 
