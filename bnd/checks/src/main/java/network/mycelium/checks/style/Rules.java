@@ -52,6 +52,11 @@ final class Rules {
                     "\\bcatch \\([^)]*\\) \\{\\s*\\}",
                     "handle it, or say in a comment why nothing is to be done"),
             banned(
+                    "lost-log-argument",
+                    file -> file.is("java") && !file.isTest(),
+                    "\"[^\"]*(?<!')'(?!')[^\"]*\\{\\d}",
+                    "a single quote hides the arguments of a log message; double it"),
+            banned(
                     "printed-stack",
                     file -> file.is("java"),
                     "\\.printStackTrace\\(\\)",

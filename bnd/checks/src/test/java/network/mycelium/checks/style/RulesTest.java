@@ -38,6 +38,7 @@ class RulesTest {
             disabled-test     | TEST      | @Disabled
             swallowed-error   | MAIN      | } catch (IOException e) { }
             printed-stack     | MAIN      | e.printStackTrace();
+            lost-log-argument | MAIN      | log(INFO, "the node's {0}", one);
             console-output    | MAIN      | System.out.println(1);
             """)
     void a_line_that_breaks_a_rule_is_told(String rule, String path, String line) {
