@@ -48,6 +48,8 @@ class PinnedVolumesTest {
                 Map.of(
                         "acquire",
                         given -> new StateBinding("containers/db", 0, "A", List.of(), "", start),
+                        "bindings",
+                        given -> List.of(),
                         "commit",
                         Fakes.doing(given -> start = Start.EXISTING)));
         pinned = new PinnedVolumes(volumes, states, Fakes.of(Director.class, Map.of("directives", given -> List.of())));
