@@ -51,11 +51,7 @@ final class Rules {
                     file -> file.is("java"),
                     "\\bcatch \\([^)]*\\) \\{\\s*\\}",
                     "handle it, or say in a comment why nothing is to be done"),
-            banned(
-                    "lost-log-argument",
-                    file -> file.is("java") && !file.isTest(),
-                    "\"[^\"]*(?<!')'(?!')[^\"]*\\{\\d}",
-                    "a single quote hides the arguments of a log message; double it"),
+            new LostLogArguments(),
             banned(
                     "printed-stack",
                     file -> file.is("java"),
