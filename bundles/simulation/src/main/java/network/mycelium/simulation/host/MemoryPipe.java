@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -20,6 +21,7 @@ final class MemoryPipe {
     private record Chunk(byte[] bytes, long arrivesAt) {}
 
     private final BooleanSupplier open;
+    private final AtomicReference<IOException> failure;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Deque<Chunk> chunks = new ArrayDeque<>();
@@ -28,11 +30,21 @@ final class MemoryPipe {
     private long lastArrival;
     private boolean ended;
     private boolean discarding;
-    private IOException failure;
 
     /// @param open whether the link carries anything now
     MemoryPipe(BooleanSupplier open) {
+        this(open, new AtomicReference<>());
+    }
+
+    private MemoryPipe(BooleanSupplier open, AtomicReference<IOException> failure) {
         this.open = open;
+        this.failure = failure;
+    }
+
+    /// The other direction. Both fail at the same moment. Otherwise a reader that wakes first could close the stream,
+    /// and its peer would take the reset for a clean end.
+    MemoryPipe reverse() {
+        return new MemoryPipe(open, failure);
     }
 
     /// Waits for room.
@@ -61,8 +73,8 @@ final class MemoryPipe {
     }
 
     private void check() throws IOException {
-        if (failure != null) {
-            throw failure;
+        if (failure.get() != null) {
+            throw failure.get();
         }
         if (ended) {
             throw new Libp2pException(Kind.CLOSED, "This half of the stream is closed");
@@ -79,8 +91,8 @@ final class MemoryPipe {
             while (true) {
                 Chunk next = chunks.peek();
                 long wait = next == null ? Long.MAX_VALUE : next.arrivesAt - System.nanoTime();
-                if (failure != null) {
-                    throw failure;
+                if (failure.get() != null) {
+                    throw failure.get();
                 }
                 if (discarding || next == null && ended) {
                     return -1;
@@ -150,9 +162,7 @@ final class MemoryPipe {
     void fail(IOException why) {
         lock.lock();
         try {
-            if (failure == null) {
-                failure = why;
-            }
+            failure.compareAndSet(null, why);
             changed.signalAll();
         } finally {
             lock.unlock();

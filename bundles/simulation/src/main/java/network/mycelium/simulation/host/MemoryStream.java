@@ -29,7 +29,7 @@ final class MemoryStream implements Stream {
     /// Both ends, the first at the one who opens it.
     static MemoryStream pair(MemoryConnection opener, MemoryConnection answerer, String protocol) {
         var there = new MemoryPipe(opener::carries);
-        var back = new MemoryPipe(opener::carries);
+        var back = there.reverse();
         var near = new MemoryStream(opener, protocol, back, there);
         var far = new MemoryStream(answerer, protocol, there, back);
         near.other = far;
