@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.command;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,6 +63,11 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                     .distinct()
                     .forEach(node -> problems.add(name(node) + ": " + UNREACHABLE));
             problems.addAll(missingTargets(deployment));
+            if (problems.isEmpty()
+                    && serving.size() < wanted
+                    && !deployment.discovery().isService()) {
+                problems.addAll(ReportedProblems.unreported(awaited(directive, serving), nodes));
+            }
             table.row(
                     deployment.instance(),
                     deployment.address(),
@@ -76,6 +82,12 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
                     String.join("; ", problems));
         }
         return table;
+    }
+
+    private List<String> awaited(Directive directive, List<Replica> serving) {
+        Map<String, Integer> missing = new HashMap<>(director.replicas(directive));
+        serving.forEach(replica -> missing.merge(replica.node(), -1, Integer::sum));
+        return missing.keySet().stream().filter(node -> missing.get(node) > 0).toList();
     }
 
     /// Where clients find a deployment.

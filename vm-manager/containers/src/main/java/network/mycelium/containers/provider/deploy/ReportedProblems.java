@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.deploy;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -7,6 +8,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Ordinals;
+import network.mycelium.containers.provider.directive.Directed;
 
 /// Why the replicas of a deployment are missing or not ready.
 public final class ReportedProblems {
@@ -19,6 +21,27 @@ public final class ReportedProblems {
                         director.shortfall(directive).stream())
                 .distinct()
                 .toList();
+    }
+
+    /// The cause of missing replicas if nobody reports one. A node reports nothing about them before it runs
+    /// containers.
+    ///
+    /// @param awaited the peer IDs of the nodes that have fewer ready replicas than they should
+    public static List<String> unreported(Collection<String> awaited, List<NodeReport> nodes) {
+        return nodes.stream()
+                .filter(node -> awaited.contains(node.peer()))
+                .map(node -> node.name() + ": " + unreported(node))
+                .toList();
+    }
+
+    private static String unreported(NodeReport node) {
+        if (!node.alive()) {
+            return "the node is unreachable";
+        }
+        boolean runsContainers = node.components().stream()
+                .anyMatch(one -> one.component().equals(Directed.COMPONENT)
+                        && one.state().equals("ACTIVE"));
+        return runsContainers ? "a replica is not ready" : "the component containers has not started";
     }
 
     /// The nodes that have not turned a deployment down. The others do not matter once all its replicas serve.

@@ -14,7 +14,9 @@ import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.Volume.Kind;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
+import network.mycelium.containers.provider.volume.VolumeName;
 
 /// Checks a change of a volume between `local` and `network`. Only the node that runs the deployment has the current
 /// data under both kinds. Any other node would start empty, or from an old copy.
@@ -97,12 +99,22 @@ record VolumeChanges(Director director, InstanceStates states) {
         List<String> stored =
                 states.copies().stream().map(one -> one.copy().name()).toList();
         if (stored.stream().noneMatch(one -> isPerReplica ? one.matches(ofReplicas) : one.equals(name))) {
+            var shared = new VolumeName(Volume.sharedOwner(wanted.namespace()), volume.source());
             for (String old : stored) {
-                if (old.equals(wanted.instance() + source) || old.matches(ofReplicas)) {
+                if (old.equals(wanted.instance() + source)
+                        || old.matches(ofReplicas)
+                        || (!volume.shared() && old.equals(shared.toString()) && !isMounted(shared))) {
                     throw withoutData(wanted, old, name);
                 }
             }
         }
+    }
+
+    private boolean isMounted(VolumeName volume) {
+        return director.directives().stream()
+                .filter(one -> Directed.document(one).isPresent())
+                .map(one -> DeploymentDirectives.document(one).deployment())
+                .anyMatch(one -> volume.in(one).isPresent());
     }
 
     private boolean isStored(String name) {

@@ -190,9 +190,14 @@ public final class DeploymentService implements Deployments {
     }
 
     private Optional<String> pending(Directive directive) {
-        return statements.waits(DIRECTIVE, directive.key())
-                ? Optional.of(statements.told(DIRECTIVE, directive.key()))
-                : Optional.empty();
+        if (!statements.waits(DIRECTIVE, directive.key())) {
+            return Optional.empty();
+        }
+        // A volume's key and the Raft store have proposals of their own.
+        boolean hasOthers =
+                statements.proposals().stream().anyMatch(one -> !one.key().startsWith(Directed.COMPONENT + "/"));
+        return Optional.of(statements.told(DIRECTIVE, directive.key())
+                + (hasOthers ? " It may also need others that `network proposals` lists." : ""));
     }
 
     private DeploymentChange change(Directive signed, Optional<String> pending, List<String> notes) {

@@ -21,11 +21,13 @@ import network.mycelium.component.state.StateBinding;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A volume changes its kind only where its data is.
 class VolumeChangesTest {
@@ -94,6 +96,22 @@ class VolumeChangesTest {
         Map<String, Object> fields = Map.of("name", "db", "image", "redis", "volumes", List.of(volume));
         assertThatThrownBy(() -> changes.check(directing.changed(fields, true), Optional.empty()))
                 .hasMessageContaining("without the data of db_data");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_shared_volume_that_nobody_mounts_does_not_become_an_empty_own_one(boolean isMounted) {
+        String name = Volume.sharedOwner("default") + "_data";
+        copies.add(new Located(
+                "A", "oak", true, new StateCopy(KEY, "volume", name, 1, 2, Instant.EPOCH, Use.PRIMARY), Role.CURRENT));
+        if (isMounted) {
+            Map<String, Object> volume = Map.of("kind", "local", "source", "data", "target", "/data", "shared", true);
+            Map<String, Object> fields = Map.of("name", "other", "image", "redis", "volumes", List.of(volume));
+            directives.add(directing.directive(directing.changed(fields, true)));
+            assertThatCode(() -> check("local", "data")).doesNotThrowAnyException();
+        } else {
+            assertThatThrownBy(() -> check("local", "data")).hasMessageContaining("without the data of " + name);
+        }
     }
 
     @ParameterizedTest
