@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import network.mycelium.backup.BackupReader;
@@ -23,6 +26,7 @@ import network.mycelium.node.backup.BackupPart;
 /// @param scratch an empty directory for the downloads
 record HomeRestore(Restic restic, Path scratch) {
     private static final int SERIES_LENGTH = 6;
+    private static final Duration LATE = Duration.ofMinutes(5);
 
     /// Every node can write an unencrypted item, so it supplies no settings and no state.
     private static final List<String> CACHES = List.of("cache/", "cores/", "data/");
@@ -35,7 +39,8 @@ record HomeRestore(Restic restic, Path scratch) {
     /// @return what it did, for people
     String into(Path home, Instant until, String series, boolean isRehearsal) throws IOException {
         Restore.checkFree(home);
-        Catalog all = restic.catalog().until(until);
+        Catalog whole = restic.catalog();
+        Catalog all = whole.until(until);
         Catalog history = all.history(series.isEmpty() ? only(all) : series);
         Snapshot own = history.home().orElseThrow(this::none);
         RestorePlan plan =
@@ -64,6 +69,8 @@ record HomeRestore(Restic restic, Path scratch) {
         if (series.isEmpty()) {
             origin(all, own.series()).ifPresent(line -> text.append('\n').append(line));
         }
+        justMissed(whole.history(own.series()), until)
+                .ifPresent(line -> text.append('\n').append(line));
         if (isRehearsal) {
             text.append("\nThis rehearsal writes no backups. Delete its home afterwards.");
         }
@@ -85,6 +92,21 @@ record HomeRestore(Restic restic, Path scratch) {
                         .map(time ->
                                 "Warning: this network was itself restored, at %s. If that was a rehearsal, stop this node, delete its home, and restore again with --series %s."
                                         .formatted(seconds(time), parent)));
+    }
+
+    /// Nodes begin a scheduled backup a little after its time, so `--at` with that time takes their previous one.
+    static Optional<String> justMissed(Catalog history, Instant until) {
+        Map<String, Instant> first = new TreeMap<>();
+        history.manifests().stream()
+                .filter(run ->
+                        run.time().isAfter(until) && run.time().minus(LATE).isBefore(until))
+                .forEach(run -> first.putIfAbsent(run.host(), run.time()));
+        return first.values().stream()
+                .max(Comparator.naturalOrder())
+                .map(last -> ("Warning: backups of %s began just after --at, and are not used. To use them, stop this"
+                                + " node, delete its home, and restore again with --at %s.")
+                        .formatted(
+                                String.join(", ", first.keySet()), seconds(last).plusSeconds(1)));
     }
 
     /// @param earlier null if there is none

@@ -238,7 +238,7 @@ public final class NodeBackups implements HealthCheck, MetricSource {
     }
 
     private BackupRun.Outcome store(Schedule schedule, Instant time) throws IOException, InterruptedException {
-        Member self = nodes.self();
+        Member self = nodes.author();
         List<Item> all = items.of(self, List.copyOf(parts));
         if (all.isEmpty() && !last.written()) {
             // A node without data needs no restic.

@@ -28,6 +28,14 @@ record Nodes(NetworkIdentity identity, Director director, PeerId peer) {
         return identity.member(peer).orElseThrow(() -> new IOException("this node is not a member of its network"));
     }
 
+    /// This node as the author of a backup. A restore could not tell a clone's backups from the original's.
+    Member author() throws IOException {
+        if (identity.isCloned(peer)) {
+            throw new IOException("two nodes run with this node's key, so neither backs up; stop the copy");
+        }
+        return self();
+    }
+
     List<Member> members() {
         return identity.members().stream().filter(one -> !one.revoked()).toList();
     }

@@ -111,6 +111,19 @@ class CatalogTest {
     }
 
     @Test
+    void a_time_just_before_a_backup_is_pointed_out() {
+        run("s", "a", 0, HOME, "c/v");
+        run("s", "a", 1, HOME, "c/v");
+        var catalog = new Catalog(all);
+
+        assertThat(HomeRestore.justMissed(catalog, day(1).minusSeconds(1)).orElseThrow())
+                .contains("backups of a began", "--at " + day(1).plusSeconds(1));
+        for (Instant time : List.of(day(1), day(1).minusSeconds(3600), Instant.MAX)) {
+            assertThat(HomeRestore.justMissed(catalog, time)).isEmpty();
+        }
+    }
+
+    @Test
     void a_series_that_may_be_a_rehearsal_is_named_and_any_later_backup_of_the_original_is_a_rival() {
         run("s", "a", 0, HOME, "c/v");
         run("s.t", "a", 1, HOME, "c/v");
