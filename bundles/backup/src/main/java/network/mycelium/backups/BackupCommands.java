@@ -285,7 +285,7 @@ public final class BackupCommands implements CommandGroup {
                     : found;
             throw new IllegalArgumentException(
                     near.isEmpty()
-                            ? "No backup has %s. See `backup list`.".formatted(name)
+                            ? "No backup has %s%s. See `backup list`.".formatted(name, a.has(AT) ? " by then" : "")
                             : "Name one of these items: %s.".formatted(String.join(", ", near)));
         }
         var item = RestorePlan.Pending.of(newest.get(found.getFirst()), true);

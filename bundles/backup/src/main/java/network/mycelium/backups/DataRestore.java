@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.backups.RestorePlan.Pending;
@@ -45,6 +47,21 @@ record DataRestore(Path home, Nodes nodes, Schedules schedules, Supplier<List<Ba
 
     boolean isPending() {
         return Files.exists(home.resolve(RestorePlan.FILE));
+    }
+
+    /// Takes a lock that backups hold too, but does not wait for the one that follows the restore.
+    ///
+    /// @return false, without the lock, once nothing is pending
+    boolean lockIfPending(Lock lock) throws InterruptedException {
+        while (isPending()) {
+            if (lock.tryLock(1, TimeUnit.SECONDS)) {
+                if (isPending()) {
+                    return true;
+                }
+                lock.unlock();
+            }
+        }
+        return false;
     }
 
     /// Whether workloads and backups wait.

@@ -266,7 +266,9 @@ public final class NodeBackups implements HealthCheck, MetricSource {
             if (nodes.isSupervisor()) {
                 Restic restic = Restic.of(schedule.target(), home);
                 Catalog catalog = restic.catalog();
-                found.addAll(overdue(schedule, catalog.history(schedule.series())));
+                Set<String> holders =
+                        items.stored().map(InstanceStates.Located::peer).collect(Collectors.toSet());
+                found.addAll(nodes.overdue(schedule, catalog.history(schedule.series()), holders));
                 List<Snapshot> expired = catalog.expired(schedule.series(), schedule.retention());
                 if ((!expired.isEmpty() && !restic.remove(expired)) || !found.isEmpty()) {
                     superviseAt = afterTheOthers(schedule);
@@ -279,31 +281,18 @@ public final class NodeBackups implements HealthCheck, MetricSource {
         networkProblems = found;
     }
 
-    private List<Problem> overdue(Schedule schedule, Catalog catalog) {
-        Set<String> holders = items.stored().map(InstanceStates.Located::peer).collect(Collectors.toSet());
-        return nodes.others().stream()
-                .filter(one -> holders.contains(one.peer().toString())
-                        || catalog.lastRuns().containsKey(Nodes.id(one)))
-                .filter(one ->
-                        schedule.isOverdue(catalog.lastComplete(Nodes.id(one)).orElse(one.issued()), Instant.now()))
-                .map(one -> new Problem(
-                        "the backup of %s is overdue".formatted(one.name()),
-                        "start that node and see its `node health`, or revoke it"))
-                .toList();
-    }
-
     /// One attempt to restore the missing data.
     ///
     /// @return what is still wrong
     List<Problem> continueRestore() throws InterruptedException {
-        working.lockInterruptibly();
+        if (!restore.lockIfPending(working)) {
+            return List.of();
+        }
         try {
             Map<String, String> reasons = new TreeMap<>();
             try {
-                if (restore.isPending()) {
-                    loadComponents();
-                    restore.proceed().forEach((item, why) -> reasons.put(item + " is not restored", why));
-                }
+                loadComponents();
+                restore.proceed().forEach((item, why) -> reasons.put(item + " is not restored", why));
             } catch (IOException | ComponentException | RuntimeException e) {
                 reasons.put("the network is not restored yet", BackupRun.reason(e));
             }
@@ -326,9 +315,11 @@ public final class NodeBackups implements HealthCheck, MetricSource {
 
     /// Lets the next attempt read damaged items again, from their last backups that began by then.
     void retryRestore(Instant until) throws IOException, InterruptedException {
-        working.lockInterruptibly();
+        if (!restore.lockIfPending(working)) {
+            return;
+        }
         try {
-            if (restore.isPending() && until.isBefore(Instant.MAX)) {
+            if (until.isBefore(Instant.MAX)) {
                 restore.useEarlier(until);
             }
             restore.sources().forgetDamage();

@@ -1,13 +1,16 @@
 package network.mycelium.backups;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.health.HealthCheck.Problem;
 
 /// The members, as backups know them. Thread-safe.
 record Nodes(NetworkIdentity identity, Director director, PeerId peer) {
@@ -48,6 +51,20 @@ record Nodes(NetworkIdentity identity, Director director, PeerId peer) {
         return director.nodes().stream()
                 .filter(NodeReport::alive)
                 .anyMatch(node -> node.peer().equals(member.peer().toString()));
+    }
+
+    /// The other members that lack a recent backup.
+    ///
+    /// @param holders the peer IDs of those that have volumes or disks
+    List<Problem> overdue(Schedule schedule, Catalog catalog, Set<String> holders) {
+        return others().stream()
+                .filter(one -> holders.contains(one.peer().toString())
+                        || catalog.lastRuns().containsKey(id(one)))
+                .filter(one -> schedule.isOverdue(catalog.lastComplete(id(one)).orElse(one.issued()), Instant.now()))
+                .map(one -> new Problem(
+                        "the backup of %s is overdue".formatted(one.name()),
+                        "start that node and see its `node health`, or revoke it"))
+                .toList();
     }
 
     /// One operator applies the retention and watches the other nodes: the reachable one with the lowest peer ID.

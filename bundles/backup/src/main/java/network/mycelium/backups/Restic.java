@@ -36,6 +36,9 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
     /// restic renews a lock every five minutes, and takes one of this age for abandoned.
     private static final Duration STALE = Duration.ofMinutes(30);
 
+    /// A lock of this age has missed a renewal.
+    private static final Duration SILENT = Duration.ofMinutes(7);
+
     private static final Backoff LOCK_RETRY = new Backoff(Duration.ofSeconds(2), Duration.ofMinutes(1));
     private static final int FORGET_AT_ONCE = 2000;
     private static final String NO_LOCK = "--no-lock";
@@ -99,6 +102,30 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
                 throw e;
             }
         }
+    }
+
+    /// Whether another node is pruning the repository.
+    ///
+    /// @throws IOException if that node has stopped renewing its lock, so that a wait would be long
+    boolean isPruning() throws IOException {
+        List<Fields> exclusive = liveLocks().stream()
+                .filter(lock -> lock.truth("exclusive", false))
+                .toList();
+        for (Fields lock : exclusive) {
+            if (renewed(lock).plus(SILENT).isBefore(clock.instant())) {
+                throw new IOException(
+                        ("%s has locked the repository, and has stopped working on it. The lock expires at"
+                                        + " %s. If that host is off, `restic unlock --remove-all` removes it now")
+                                .formatted(
+                                        lock.text("hostname", "a host"),
+                                        HomeRestore.seconds(renewed(lock).plus(STALE))));
+            }
+        }
+        return !exclusive.isEmpty();
+    }
+
+    private static Instant renewed(Fields lock) {
+        return OffsetDateTime.parse(lock.text("time", "")).toInstant();
     }
 
     /// The target for backups after a restore from this one, for which an operator may have used read-only keys.
@@ -262,10 +289,6 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
         }
     }
 
-    private boolean isPruning() throws IOException {
-        return liveLocks().stream().anyMatch(lock -> lock.truth("exclusive", false));
-    }
-
     /// Removes the locks that power cuts have left, once no other lock exists. `restic unlock` also removes a live lock
     /// of another host with the same name, and hosts often have their image's default name.
     private List<Fields> liveLocks() throws IOException {
@@ -282,10 +305,7 @@ record Restic(String program, Target target, Path cache, InstantSource clock) {
                 // It was released, or renewed under another ID.
                 return liveLocks();
             }
-            if (OffsetDateTime.parse(lock.text("time", ""))
-                    .toInstant()
-                    .plus(STALE)
-                    .isBefore(clock.instant())) {
+            if (renewed(lock).plus(STALE).isBefore(clock.instant())) {
                 hasStale = true;
             } else {
                 live.add(lock);

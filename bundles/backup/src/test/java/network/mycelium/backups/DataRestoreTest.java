@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.backups.RestorePlan.Pending;
@@ -127,6 +128,15 @@ class DataRestoreTest {
                         "publish",
                         Fakes.doing(a -> schedule = (byte[]) a.get(2))));
         restore = new DataRestore(home, new Nodes(identity, director, SELF.peer()), new Schedules(sealed), () -> parts);
+    }
+
+    @Test
+    void a_finished_restore_does_not_wait_for_the_backup_that_follows_it() throws Exception {
+        var working = new ReentrantLock();
+        Thread.ofVirtual().start(working::lock).join();
+        Files.deleteIfExists(home.resolve(RestorePlan.FILE));
+
+        assertThat(restore.lockIfPending(working)).isFalse();
     }
 
     @Test

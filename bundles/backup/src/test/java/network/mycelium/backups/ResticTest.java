@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -185,6 +186,24 @@ class ResticTest {
         }
         assertThatThrownBy(restic.with(new Target(target.location(), Map.of(), "another"))::exists)
                 .hasMessageContaining("another passphrase");
+    }
+
+    @Test
+    void an_exclusive_lock_that_is_not_renewed_is_named_instead_of_awaited() throws Exception {
+        Path stub = Files.writeString(temp.resolve("locked"), """
+                #!/bin/sh
+                case $1 in
+                list) printf '%064d\\n' 0 ;;
+                cat) echo '{"time": "2026-01-01T03:00:00Z", "exclusive": true, "hostname": "oak"}' ;;
+                esac
+                """);
+        Files.setPosixFilePermissions(stub, PosixFilePermissions.fromString("rwx------"));
+        Function<String, Restic> at =
+                time -> new Restic(stub.toString(), target, temp, InstantSource.fixed(Instant.parse(time)));
+
+        assertThat(at.apply("2026-01-01T03:06:00Z").isPruning()).isTrue();
+        assertThatThrownBy(at.apply("2026-01-01T03:08:00Z")::isPruning)
+                .hasMessageContainingAll("oak has locked", "expires at 2026-01-01T03:30:00Z");
     }
 
     @Test
