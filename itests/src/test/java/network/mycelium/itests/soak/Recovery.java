@@ -13,10 +13,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 import org.json.JSONObject;
 
 /// Waits until the workloads accept writes, status is green, and all acknowledged writes can be read.
 final class Recovery {
+    private static final Pattern MEBIBYTES_LEFT = Pattern.compile("(\\d+) MiB left");
+
     private static final int COPIES = 3;
 
     private final Cluster cluster;
@@ -31,19 +34,30 @@ final class Recovery {
         this.report = report;
     }
 
-    /// Polls until there is no problem, and notes once a minute what it waits for.
+    /// Polls until there is no problem, and notes once a minute what it waits for. A rebuild that advances renews the
+    /// timeout.
     ///
     /// @param problems descriptions by subject
     /// @return those that are left at the timeout
     private Map<String, String> await(Duration interval, Callable<Map<String, String>> problems) {
         long begun = System.nanoTime();
         var minutes = new AtomicLong();
+        var progressed = new AtomicLong(begun);
+        var least = new AtomicLong(Long.MAX_VALUE);
         return cluster.await("the recovery").pollInterval(interval).forever().until(problems, left -> {
             Duration waited = Duration.ofNanos(System.nanoTime() - begun);
             if (!left.isEmpty() && minutes.getAndSet(waited.toMinutes()) < waited.toMinutes()) {
                 report.note("waits for " + left);
             }
-            return left.isEmpty() || waited.compareTo(Cluster.TIMEOUT) > 0;
+            long rebuilding = MEBIBYTES_LEFT
+                    .matcher(left.toString())
+                    .results()
+                    .mapToLong(one -> Long.parseLong(one.group(1)))
+                    .sum();
+            if (rebuilding > 0 && rebuilding < least.getAndAccumulate(rebuilding, Math::min)) {
+                progressed.set(System.nanoTime());
+            }
+            return left.isEmpty() || System.nanoTime() - progressed.get() > Cluster.TIMEOUT.toNanos();
         });
     }
 

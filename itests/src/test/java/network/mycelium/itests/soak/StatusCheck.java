@@ -101,7 +101,8 @@ final class StatusCheck implements AutoCloseable {
         try {
             if (cluster.health(host).stream()
                     .noneMatch(check -> !check.getBoolean("well")
-                            || check.optString("detail").matches(".*no ready replica: .*" + service.name() + ".*"))) {
+                            || check.optString("detail").matches(".*no ready replica: .*" + service.name() + ".*")
+                            || check.optString("detail").matches(".*still starting here: .*containers.*"))) {
                 return Optional.of(failure + ", whose health checks pass");
             }
             NodeProcess.Answer services = cluster.send(host, "container", "services", "--json");

@@ -41,7 +41,7 @@ public final class ReportedProblems {
         boolean runsContainers = node.components().stream()
                 .anyMatch(one -> one.component().equals(Directed.COMPONENT)
                         && one.state().equals("ACTIVE"));
-        return runsContainers ? "a replica is not ready" : "the component containers has not started";
+        return runsContainers ? "it announces no ready replica" : "the component containers has not started";
     }
 
     /// The nodes that have not turned a deployment down. The others do not matter once all its replicas serve.

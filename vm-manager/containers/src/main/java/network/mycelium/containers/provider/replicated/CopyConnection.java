@@ -31,6 +31,7 @@ final class CopyConnection {
     private final Thread sender;
     private volatile Stream stream;
     private volatile boolean closed;
+    private volatile boolean inflates;
 
     /// @param replies also gets a [Reply.Failed] when the stream ends
     CopyConnection(Dialer dialer, String peer, Consumer<Reply> replies) {
@@ -59,7 +60,13 @@ final class CopyConnection {
             while (!closed) {
                 for (Request next; (next = queue.poll()) != null; ) {
                     stream.trafficClass(next instanceof Request.Extent ? TrafficClass.BULK : TrafficClass.DEFAULT);
-                    MirrorCodec.write(next, out);
+                    if (next instanceof Request.Extent extent
+                            && inflates
+                            && ExtentCompression.pays(stream.connection().roundTrip())) {
+                        MirrorCodec.writeCompressed(extent, out);
+                    } else {
+                        MirrorCodec.write(next, out);
+                    }
                 }
                 out.flush();
                 // A write that blocked may have used up the permit.
@@ -78,7 +85,12 @@ final class CopyConnection {
         try {
             InputStream in = new BufferedInputStream(stream.input(), 1024);
             while (!closed) {
-                replies.accept(MirrorCodec.reply(Delimited.read(in, MirrorCodec.MAX_REPLY)));
+                byte[] message = Delimited.read(in, MirrorCodec.MAX_REPLY);
+                Reply reply = MirrorCodec.reply(message);
+                if (reply instanceof Reply.Stamps) {
+                    inflates = MirrorCodec.inflates(message);
+                }
+                replies.accept(reply);
             }
         } catch (IOException e) {
             fail(e);

@@ -147,7 +147,11 @@ final class CopyServer {
     private void send(Reply reply) throws IOException {
         sending.lock();
         try {
-            Delimited.write(stream, MirrorCodec.encode(reply));
+            Delimited.write(
+                    stream,
+                    reply instanceof Reply.Stamps stamps
+                            ? MirrorCodec.encodeInflating(stamps)
+                            : MirrorCodec.encode(reply));
         } finally {
             sending.unlock();
         }

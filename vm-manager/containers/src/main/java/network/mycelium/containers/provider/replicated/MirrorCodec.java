@@ -54,6 +54,8 @@ final class MirrorCodec {
     private static final int REASON = 3;
     private static final int WRITTEN = 4;
     private static final int SIZE = 7;
+    private static final int INFLATES = 11;
+    private static final int DEFLATED = 1;
 
     private static final int POSITION = 3;
     private static final int COMPLETE = 1;
@@ -118,6 +120,34 @@ final class MirrorCodec {
         out.write(data);
     }
 
+    /// As [#write], for a copy that [#inflates].
+    static void writeCompressed(Request.Extent extent, OutputStream out) throws IOException {
+        Optional<byte[]> data = ExtentCompression.deflate(extent.data());
+        if (data.isEmpty()) {
+            write(extent, out);
+            return;
+        }
+        ProtoWriter head = kind(7).varint(OFFSET, extent.extent()).varint(STAMP, extent.stamp());
+        out.write(Delimited.frame(
+                head.bytes(DATA, data.get()).varint(MODE, DEFLATED).toBytes()));
+    }
+
+    /// A reply that also says that this copy takes compressed extents. Stamps precede every extent.
+    static byte[] encodeInflating(Reply.Stamps reply) {
+        return kind(2).bytes(STAMPS, bytes(reply.values())).varint(INFLATES, 1).toBytes();
+    }
+
+    /// @param message a valid reply
+    static boolean inflates(byte[] message) {
+        var in = new ProtoReader(message);
+        for (int field; (field = in.next()) != 0; ) {
+            if (field == INFLATES) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static ProtoWriter writeHead(long offset, long nonce) {
         return kind(2).varint(OFFSET, offset).varint(STAMP, nonce);
     }
@@ -161,7 +191,9 @@ final class MirrorCodec {
                             : new Request.Flush(mode != 0, position(longs(data), 0), position(longs(data), POSITION));
                 case 5 -> new Request.ListStamps(Math.toIntExact(offset), Math.toIntExact(numbers[LENGTH]));
                 case 6 -> new Request.Check(Math.toIntExact(offset), stamp, data);
-                case 7 -> new Request.Extent(Math.toIntExact(offset), stamp, data);
+                case 7 ->
+                    new Request.Extent(
+                            Math.toIntExact(offset), stamp, mode == DEFLATED ? ExtentCompression.inflate(data) : data);
                 case 8 -> new Request.Describe(volume);
                 case 9 -> new Request.ListChecksums(volume, Math.toIntExact(offset), Math.toIntExact(numbers[LENGTH]));
                 case 10 -> new Request.Fetch(volume, Math.toIntExact(offset), (int) stamp);

@@ -15,7 +15,7 @@ class ReportedProblemsTest {
     @ParameterizedTest
     @CsvSource({
         "true, STARTING, the component containers has not started",
-        "true, ACTIVE, a replica is not ready",
+        "true, ACTIVE, it announces no ready replica",
         "false, ACTIVE, the node is unreachable"
     })
     void a_missing_replica_has_a_cause_although_its_node_reports_none(boolean alive, String state, String cause) {
