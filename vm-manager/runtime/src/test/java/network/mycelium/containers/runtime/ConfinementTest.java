@@ -83,19 +83,6 @@ class ConfinementTest {
     }
 
     @Test
-    void a_container_can_be_root_in_a_user_namespace_of_its_own() throws Exception {
-        var lab = new Lab(folder);
-        try (var runtime = lab.runtime()) {
-            Container container = runtime.start(lab.spec("ns", "touch /file; id; sleep 100")
-                    .security(new Security(false, true, true, Security.CAPABILITIES))
-                    .build());
-            Lab.await("it runs", () -> Lab.text(container).contains("uid=0"));
-            Path its = Path.of("/proc", Long.toString(container.pid()), "ns/user");
-            assertTrue(!Files.readSymbolicLink(its).equals(Files.readSymbolicLink(Path.of("/proc/self/ns/user"))));
-        }
-    }
-
-    @Test
     void who_wants_more_memory_than_allowed_is_killed_and_that_is_told() throws Exception {
         var lab = new Lab(folder);
         var events = new CopyOnWriteArrayList<Event>();

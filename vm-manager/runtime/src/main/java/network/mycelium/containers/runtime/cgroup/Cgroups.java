@@ -2,13 +2,16 @@ package network.mycelium.containers.runtime.cgroup;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The cgroup mounts of this host: version 2 in one tree, version 1 in one tree per controller, or both. Immutable.
 ///
@@ -73,6 +76,21 @@ public final class Cgroups {
         Predicate<Tree> counts =
                 tree -> tree.controllers().isEmpty() || tree.controllers().contains("name=systemd");
         return trees.stream().filter(counts).map(tree -> within(tree, group)).toList();
+    }
+
+    /// The controllers for limits that this host lacks, as Raspberry Pi OS lacks `memory`.
+    public List<String> missing() {
+        Set<String> present = new HashSet<>();
+        trees.forEach(tree -> present.addAll(unified ? enabled(tree) : tree.controllers()));
+        return Stream.of("cpu", "memory", "pids").filter(one -> !present.contains(one)).toList();
+    }
+
+    private static List<String> enabled(Tree tree) {
+        try {
+            return List.of(Files.readString(tree.folder().resolve("cgroup.controllers")).strip().split(" "));
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read the cgroup controllers in " + tree.folder(), e);
+        }
     }
 
     /// Whether programs can be kept from using the disk as memory.

@@ -13,6 +13,7 @@ import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
 import network.mycelium.containers.runtime.device.Device;
 import network.mycelium.containers.runtime.device.Devices;
+import network.mycelium.containers.runtime.namespace.UserNamespace;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Limits;
@@ -26,7 +27,6 @@ public final class Config {
     private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
     private static final long PERIOD = 100_000;
     private static final long LEAST_QUOTA = 1_000;
-    private static final long USERS = 1L << 31;
 
     /// What tells of the machine or controls it.
     private static final List<String> MASKED = List.of(
@@ -60,7 +60,7 @@ public final class Config {
         var linux = new LinkedHashMap<String, Object>();
         linux.put("namespaces", namespaces(cgroups.unified()));
         linux.put("cgroupsPath", group);
-        linux.put("resources", resources(cgroups.limitsSwap(), devices));
+        linux.put("resources", resources(cgroups, devices));
         linux.put("devices", devices.stream().map(Device::node).toList());
         linux.put("sysctl", new Sysctls(spec).byRunc());
         linux.put("maskedPaths", MASKED);
@@ -69,10 +69,8 @@ public final class Config {
             linux.put("seccomp", Seccomp.profile(spec.limits().devices()));
         }
         if (spec.security().userNamespace()) {
-            // Each user is itself, so files keep their owners; but root has no rights beyond the container.
-            var same = List.of(Map.of("containerID", 0, "hostID", 0, "size", USERS));
-            linux.put("uidMappings", same);
-            linux.put("gidMappings", same);
+            linux.put("uidMappings", UserNamespace.mappings());
+            linux.put("gidMappings", UserNamespace.mappings());
         }
         List<String> command = spec.options().init() ? InitProgram.around(spec.command()) : spec.command();
         return Json.write(Map.of(
@@ -81,13 +79,17 @@ public final class Config {
                 "hostname",
                 hostname(),
                 "root",
-                Map.of("path", ROOT, "readonly", spec.security().readOnlyRoot()),
+                Map.of("path", root(), "readonly", spec.security().readOnlyRoot()),
                 "process",
                 process(user, command, spec.environment(), spec.directory()),
                 "mounts",
                 Mounts.of(spec),
                 "linux",
                 linux));
+    }
+
+    private String root() {
+        return spec.security().userNamespace() ? UserNamespace.ROOT_MOUNT.toString() : ROOT;
     }
 
     private String hostname() {
@@ -164,25 +166,26 @@ public final class Config {
         return names;
     }
 
-    private Map<String, Object> resources(boolean swap, List<Device> devices) {
+    private Map<String, Object> resources(Cgroups cgroups, List<Device> devices) {
         Limits limits = spec.limits();
         var resources = new LinkedHashMap<String, Object>();
         var allowed = new ArrayList<Map<String, Object>>();
         allowed.add(Map.of("allow", false, "access", "rwm"));
         devices.forEach(device -> allowed.add(device.permission()));
         resources.put("devices", allowed);
-        if (limits.memoryBytes() > 0) {
+        List<String> missing = cgroups.missing();
+        if (limits.memoryBytes() > 0 && !missing.contains("memory")) {
             resources.put(
                     "memory",
-                    swap
+                    cgroups.limitsSwap()
                             ? Map.of("limit", limits.memoryBytes(), "swap", limits.memoryBytes())
                             : Map.of("limit", limits.memoryBytes()));
         }
-        if (limits.processors() > 0) {
+        if (limits.processors() > 0 && !missing.contains("cpu")) {
             long quota = Math.max(LEAST_QUOTA, Math.round(limits.processors() * PERIOD));
             resources.put("cpu", Map.of("period", PERIOD, "quota", quota));
         }
-        if (limits.pids() > 0) {
+        if (limits.pids() > 0 && !missing.contains("pids")) {
             resources.put("pids", Map.of("limit", limits.pids()));
         }
         return resources;

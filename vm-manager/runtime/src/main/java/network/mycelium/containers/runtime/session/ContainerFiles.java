@@ -12,14 +12,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
+import network.mycelium.containers.runtime.namespace.UserNamespace;
 
 /// Copies files and directories between the host and a running container, with paths resolved as in the container.
 /// Symbolic links are copied as links. Devices, sockets and pipes are refused.
 public final class ContainerFiles implements AutoCloseable {
     private final InRoot root;
 
+    /// The host's ID of the container's root, which owns what is copied in.
+    private final int owner;
+
     /// @param pid any process of the container
     public ContainerFiles(long pid) throws IOException {
+        owner = UserNamespace.rootOf(pid);
         root = InRoot.of(Path.of("/proc", Long.toString(pid), "root"));
     }
 
@@ -73,13 +78,13 @@ public final class ContainerFiles implements AutoCloseable {
     }
 
     /// @param target below a directory that is held open: its last name alone may be a link, and is not followed
-    private static void copy(Path source, Path target) throws IOException {
+    private void copy(Path source, Path target) throws IOException {
         if (Files.isSymbolicLink(source)) {
             Files.deleteIfExists(target);
-            Files.createSymbolicLink(target, Files.readSymbolicLink(source));
+            own(Files.createSymbolicLink(target, Files.readSymbolicLink(source)));
         } else if (Files.isDirectory(source)) {
             if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
-                Files.createDirectory(target);
+                own(Files.createDirectory(target));
             }
             try (InRoot made = InRoot.of(target.getParent());
                     InRoot folder = made.child(target.getFileName().toString())) {
@@ -97,9 +102,16 @@ public final class ContainerFiles implements AutoCloseable {
                     target, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
                 Files.copy(source, out);
             }
+            own(target);
             Files.setAttribute(target, "unix:mode", Files.getAttribute(source, "unix:mode"), LinkOption.NOFOLLOW_LINKS);
         } else {
             throw new FileSystemException(source.toString(), null, "neither a file nor a directory");
+        }
+    }
+
+    private void own(Path created) throws IOException {
+        if (owner != 0) {
+            UserNamespace.own(created, owner);
         }
     }
 

@@ -5,8 +5,8 @@ import java.util.Set;
 /// How a container is kept apart from its machine.
 ///
 /// @param readOnlyRoot whether it can write to its mounts alone
-/// @param userNamespace whether its root has no rights outside of it. Its files keep their owners. It cannot do what
-///                      needs rights over a network that it joins.
+/// @param userNamespace whether its root is an unprivileged user of the host. Its files keep their owners. It cannot do
+///                      what needs rights over a network that it joins.
 /// @param seccomp whether the kernel's rarer calls are refused; only what needs them should go without
 /// @param capabilities names as `CAP_NET_RAW`, beside or instead of [#CAPABILITIES]
 public record Security(boolean readOnlyRoot, boolean userNamespace, boolean seccomp, Set<String> capabilities) {

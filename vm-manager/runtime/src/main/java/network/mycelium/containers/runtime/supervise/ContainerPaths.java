@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.containers.runtime.namespace.UserNamespace;
 import network.mycelium.containers.runtime.oci.Config;
 import network.mycelium.containers.runtime.oci.Sysctls;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
@@ -57,8 +58,14 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         link("log", logs);
         link("freezer", machine.cgroups().folder("freezer", group));
         link("memory", machine.cgroups().folder("memory", group));
+        boolean isStaged = spec.security().userNamespace();
         for (int i = 0; i < spec.layers().size(); i++) {
-            link(Integer.toString(i), spec.layers().get(i));
+            link(Integer.toString(i), isStaged ? state.resolve(UserNamespace.layer(i)) : spec.layers().get(i));
+        }
+        if (isStaged) {
+            UserNamespace.own(own.resolve("upper"), UserNamespace.ROOT);
+            Files.createDirectories(state.resolve(UserNamespace.STAGE));
+            link("root-mount", UserNamespace.ROOT_MOUNT);
         }
         if (spec.fenceFile().isPresent()) {
             link("fence", spec.fenceFile().get());
@@ -87,6 +94,11 @@ public record ContainerPaths(Path state, Path own, Path logs) {
             }
         }
         return Map.of("LOWER", String.join(":", names), "ID", spec.id());
+    }
+
+    /// Whether its supervisor waits for [StagedMounts]. A container that an earlier release prepared has none.
+    boolean isStaged() {
+        return Files.isDirectory(state.resolve(UserNamespace.STAGE));
     }
 
     /// When the log was how long.

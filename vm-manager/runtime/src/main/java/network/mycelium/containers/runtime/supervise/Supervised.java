@@ -1,12 +1,14 @@
 package network.mycelium.containers.runtime.supervise;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.containers.runtime.namespace.StagedMounts;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.FenceFile;
 import network.mycelium.support.deadline.Polling;
@@ -34,13 +36,30 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
             for (String mark : List.of("pid", "ended", "fenced", "runc.log")) {
                 java.nio.file.Files.deleteIfExists(place.state().resolve(mark));
             }
-            Process process = machine.supervise("run", place.state(), new HashMap<>(ContainerPaths.layers(spec)));
+            Process process = place.isStaged()
+                    ? superviseStaged(machine, place, spec)
+                    : machine.supervise("run", place.state(), ContainerPaths.layers(spec));
             var run = new Supervised(machine, place, spec, process.toHandle());
             run.awaitProgram();
             return run;
         } catch (IOException e) {
             throw new RuntimeFault(spec.id() + " cannot be started: " + e.getMessage(), e);
         }
+    }
+
+    /// The supervisor writes a line when its stage is ready, and goes on when it reads one.
+    private static Process superviseStaged(Machine machine, ContainerPaths place, ContainerSpec spec) throws IOException {
+        Process process = machine.supervisor("run", place.state(), ContainerPaths.layers(spec))
+                .redirectError(place.state().resolve("supervisor.log").toFile())
+                .start();
+        try (InputStream ready = process.getInputStream();
+                OutputStream proceed = process.getOutputStream()) {
+            if (ready.read() >= 0) {
+                StagedMounts.stage(spec, place.state(), process.pid());
+                proceed.write('\n');
+            }
+        }
+        return process;
     }
 
     /// The run that an earlier process of this node began.
@@ -86,6 +105,9 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
         ContainerPaths.End end = place.end();
         if (fault.isEmpty() && end != null && end.code() == NOT_FOUND) {
             return "the program " + machine.runc().program() + " is not on this host; install runc";
+        }
+        if (place.isStaged() && fault.startsWith("mount: ") && fault.contains("wrong fs type")) {
+            return "a user namespace requires Linux 5.19 or later: " + fault;
         }
         if (fault.contains("error setting rlimit")) {
             return fault + "; lower \"ulimits\", or raise the limits of the node's service";

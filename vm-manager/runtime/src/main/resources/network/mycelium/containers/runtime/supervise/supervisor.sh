@@ -7,6 +7,7 @@
 # A container's folder has, from the node: config.json; links 0, 1, ... to its layers, `upper` and `work` to its own files,
 # `log` to the folder of its log, `freezer` and `memory` to its control groups, and `fence` to its fence, if it has one.
 # A link `net` leads to a network namespace that runc inherits, because its configuration names none.
+# A container in a user namespace also has `stage` for its mounts, and a link `root-mount` to where its root goes.
 # From here it has `supervisor` with this process, `pid` once the program runs, and `ended` afterwards: exit code, and programs killed for their memory.
 LC_ALL=C
 export LC_ALL
@@ -97,11 +98,27 @@ away() {
     done
 } 2>/dev/null
 
+# Lets the node add the ID-mapped mounts: it waits for a line, and sends one when it is done.
+stage() {
+    mount -t tmpfs -o mode=755,size=64k stage stage &&
+        mkdir stage/sys &&
+        $enter mount -t sysfs -o ro,nosuid,nodev,noexec sysfs stage/sys &&
+        echo && read -r line
+} 2>runc.log
+
 run() {
     cd "$1" || exit 1
     echo $$ >supervisor
+    enter=
+    [ ! -L net ] || enter="nsenter --net=net"
+    root=root
+    if [ -d stage ]; then
+        stage || exit 1
+        exec </dev/null >/dev/null
+        root=root-mount
+    fi
     # Both wait for the kernel, so they overlap.
-    mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" root 2>runc.log &
+    mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" $root 2>runc.log &
     away
     if ! wait $!; then
         echo "1 0" >ended
@@ -119,8 +136,6 @@ run() {
         input=in
         exec 4<>in
     fi
-    enter=
-    [ ! -L net ] || enter="nsenter --net=net"
     {
         $enter "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID" <$input 2>&1 4>&-
         echo $? >code

@@ -40,6 +40,14 @@ class CgroupsTest {
     }
 
     @Test
+    void a_disabled_controller_is_missing_in_both_versions(@TempDir Path root) throws Exception {
+        Files.writeString(root.resolve("cgroup.controllers"), "cpuset cpu io pids\n");
+        Cgroups second = Cgroups.of(List.of(SECOND.replace("/sys/fs/cgroup", root.toString())));
+        assertEquals(List.of("memory"), second.missing());
+        assertEquals(List.of("pids"), Cgroups.of(BOTH).missing());
+    }
+
+    @Test
     void numbers_are_read_or_are_zero(@TempDir Path folder) throws Exception {
         Path events = Files.writeString(folder.resolve("memory.events"), "oom 3\noom_kill 2\n");
         Path current = Files.writeString(folder.resolve("memory.current"), "4096\n");
