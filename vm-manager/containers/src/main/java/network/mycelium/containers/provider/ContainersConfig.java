@@ -51,6 +51,10 @@ public @interface ContainersConfig {
                     + " lists the exceptions")
     String registry_proxy() default "";
 
+    @AttributeDefinition(
+            description = "Credential helpers, each as REGISTRY=NAME for the program docker-credential-NAME in PATH")
+    String[] registry_helpers() default {};
+
     @AttributeDefinition(description = "PEM files or directories with CAs of registries, in addition to the host's")
     String[] registry_ca_files() default {};
 

@@ -22,6 +22,7 @@ import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.members.MemberImages;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.registry.Login;
 import network.mycelium.containers.images.registry.RegistryRoutes;
 import network.mycelium.containers.images.registry.RegistrySettings;
 import network.mycelium.containers.images.trust.ImagePolicy;
@@ -102,7 +103,7 @@ public final class Engine {
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
                         .with(new RegistrySettings(
-                                logins::of,
+                                registry -> helper(registry).or(() -> logins.of(registry)),
                                 this::isPlain,
                                 RegistrySettings.USUAL.patience(),
                                 this::isAllowed,
@@ -118,6 +119,10 @@ public final class Engine {
 
     private static ImagePolicy policy(ContainersConfig config) {
         return new ImagePolicy(Set.copyOf(List.of(config.image_keys())), ImageKeys::isSigned);
+    }
+
+    private Optional<Login> helper(String registry) {
+        return new CredentialHelpers(List.of(config.registry_helpers()), "docker-credential-").of(registry);
     }
 
     private boolean isPlain(String registry) {
@@ -179,6 +184,7 @@ public final class Engine {
                 runtimeProbe.shown();
             }
             parts.complete(open);
+            open.runtime().warning().ifPresent(text -> LOG.log(Level.WARNING, "Containers run, but {0}", text));
             runtimeProbe.askLater().ifPresent(Engine::tell);
         } catch (UnfitException | RuntimeException | Error e) {
             tell(e.getMessage());

@@ -38,7 +38,8 @@ class TagsAndCopiesTest {
     private Images upstream;
     private Registry registry;
     private RegistryServer server;
-    private volatile boolean throttled;
+    /// The status with which the registry answers everything; 0 while it works.
+    private volatile int failure;
     private Reference app;
 
     @BeforeEach
@@ -46,7 +47,7 @@ class TagsAndCopiesTest {
         upstream = node();
         registry = upstream.registry();
         server = new RegistryServer(
-                0, request -> throttled ? new Response(429, Map.of(), 0, out -> {}) : registry.answer(request));
+                0, request -> failure != 0 ? new Response(failure, Map.of(), 0, out -> {}) : registry.answer(request));
         app = Reference.parse("127.0.0.1:%d/team/app".formatted(server.port()));
     }
 
@@ -155,7 +156,7 @@ class TagsAndCopiesTest {
         renew(operator);
         Images member = node();
         add(member, app, "planted");
-        throttled = true;
+        failure = 429;
 
         for (Images node : List.of(operator, node(source(new DirectMember("ann", operator, true))))) {
             Resolved found = renew(node);
@@ -164,6 +165,16 @@ class TagsAndCopiesTest {
         }
         Images node = node(source(new DirectMember("eve", member, false)));
         assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("cannot be found", "did not respond");
+    }
+
+    @Test
+    void a_refusal_is_no_outage_so_the_last_known_image_does_not_stand_in() throws IOException {
+        publish("old");
+        Images operator = node();
+        renew(operator);
+        failure = 403;
+
+        assertThatThrownBy(() -> renew(operator)).hasMessageContainingAll("refused", "container login");
     }
 
     @Test
@@ -178,7 +189,7 @@ class TagsAndCopiesTest {
         assertThat(keeper.copies().stored(image.reference())).isEmpty();
 
         first.fetchLayers(image);
-        throttled = true;
+        failure = 429;
         keeper.copies().fetch(image.reference());
 
         var members = source(new DirectMember("keeper", keeper, false));

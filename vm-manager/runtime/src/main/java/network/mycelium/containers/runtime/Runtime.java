@@ -81,6 +81,11 @@ public final class Runtime implements AutoCloseable {
         return Probe.of(home, settings);
     }
 
+    /// Names the limits that this host cannot enforce, and how to enable them.
+    public Optional<String> warning() {
+        return machine.cgroups().warning();
+    }
+
     /// Runs new containers by another program from now on, of a name or a path as in [Settings].
     public void use(String program) {
         machine = machine.with(program);

@@ -50,7 +50,8 @@ class UserNamespaceTest {
     @Test
     void its_root_is_unprivileged_on_the_host_and_changes_no_cgroup() throws Exception {
         try (var runtime = lab.runtime()) {
-            Container container = runtime.start(confined("""
+            Container container = runtime.start(
+                    confined("""
                             id -u
                             for file in $(busybox find /sys/fs/cgroup -name pids.max -o -name cgroup.procs); do
                                 echo "reads $(head -1 $file)"
@@ -58,9 +59,7 @@ class UserNamespaceTest {
                             done
                             grep ' /sys' /proc/self/mounts | grep -v ' ro,' | grep -v ' tmpfs '
                             busybox find /sys/fs/cgroup -name 'mycelium-*'
-                            echo done; sleep 100""")
-                    .limits(new Limits(32 << 20, 0, 77, List.of()))
-                    .build());
+                            echo done; sleep 100""").limits(new Limits(32 << 20, 0, 77, List.of())).build());
             Lab.await("it has tried", () -> Lab.text(container).contains("done"));
 
             assertThat(Lab.text(container).lines().filter(line -> !line.startsWith("reads")))
@@ -94,7 +93,8 @@ class UserNamespaceTest {
 
             assertThat(said.lines()).containsExactly("kept", "hidden", "again", "33", "0", "0", "0", "0");
         }
-        assertThat(List.of(owner(volume.resolve("new")), owner(volume.resolve("theirs")))).containsExactly(0, 999);
+        assertThat(List.of(owner(volume.resolve("new")), owner(volume.resolve("theirs"))))
+                .containsExactly(0, 999);
     }
 
     @Test

@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.network.bridge.Subnet;
 import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.namespace.Quota;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
@@ -60,7 +62,8 @@ public final class NamespaceCommands implements CommandGroup {
                         "container",
                         NamespaceScope.declare(Command.named("namespaces", "List tenants with their usage and quotas"))
                                 .access(Access.READ_ONLY)
-                                .answers("[namespace, memory, cpus, replicas, volumes, allowed:texts, problem]")
+                                .answers(
+                                        "[namespace, memory, cpus, replicas, volumes, allowed:texts, egress:texts, problem]")
                                 .example("--within shop")
                                 .runs(a -> list(NamespaceScope.of(a))),
                         Command.named("namespace", "Manage tenants: namespaces with quotas and isolation")
@@ -85,6 +88,9 @@ public final class NamespaceCommands implements CommandGroup {
                                                 SIZE_GIB.between("16M", "65536G"),
                                                 "Size of each new volume. Default: 1G")
                                         .option("--allow NAMESPACE,...", "Other namespaces that may connect, or none")
+                                        .option(
+                                                "--egress TARGET,...",
+                                                "Other namespaces and private ranges that it may reach, or none")
                                         .example("shop --memory 4G --cpus 2 --replicas 10 --volumes 20G")
                                         .runs(this::set))
                                 .subcommand(Command.named("list", "List tenants with their usage and quotas")
@@ -107,7 +113,7 @@ public final class NamespaceCommands implements CommandGroup {
     }
 
     private Table list(NamespaceScope scope) {
-        Table table = Table.of("namespace", "memory", "cpus", "replicas", "volumes", "allowed", "problem");
+        Table table = Table.of("namespace", "memory", "cpus", "replicas", "volumes", "allowed", "egress", "problem");
         for (String name : tenants.names()) {
             tenants.quota(name).filter(_ -> scope.includes(name)).ifPresent(quota -> {
                 var ledger = new QuotaLedger(quota, admission.members(name));
@@ -118,6 +124,7 @@ public final class NamespaceCommands implements CommandGroup {
                             + (limit == null ? "" : " of " + resource.show(limit)));
                 }
                 row.add(quota.allowed());
+                row.add(quota.egress());
                 row.add(String.join("; ", ledger.problems()));
                 table.row(row.toArray());
             });
@@ -143,7 +150,8 @@ public final class NamespaceCommands implements CommandGroup {
         var quota = new Quota(
                 limits,
                 a.has("--volume-size") ? a.size("--volume-size") : before.volumeSize(),
-                a.has("--allow") ? allowed(a.list("--allow", "")) : before.allowed());
+                a.has("--allow") ? entries(a, "--allow", NamespaceCommands::label) : before.allowed(),
+                a.has("--egress") ? entries(a, "--egress", NamespaceCommands::target) : before.egress());
         List<Deployment> members = admission.members(name);
         var ledger = new QuotaLedger(quota, members);
         Optional<QuotaLedger> old = admission.ledger(name);
@@ -171,13 +179,18 @@ public final class NamespaceCommands implements CommandGroup {
         }
     }
 
-    private static List<String> allowed(List<String> names) {
+    private static List<String> entries(Arguments a, String option, UnaryOperator<String> check) {
+        List<String> names = a.list(option, "");
         if (names.size() > Quota.MOST_ALLOWED) {
-            throw new UsageException("Option --allow takes at most %d namespaces.".formatted(Quota.MOST_ALLOWED));
+            throw new UsageException("Option %s takes at most %d entries.".formatted(option, Quota.MOST_ALLOWED));
         }
         return names.equals(List.of(NONE))
                 ? List.of()
-                : names.stream().map(NamespaceCommands::label).toList();
+                : names.stream().map(check).toList();
+    }
+
+    private static String target(String entry) {
+        return Quota.isRange(entry) ? Subnet.parse(entry).toString() : label(entry);
     }
 
     private static String label(String name) {

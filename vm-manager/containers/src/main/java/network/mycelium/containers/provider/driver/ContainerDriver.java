@@ -55,6 +55,7 @@ public final class ContainerDriver implements RuntimeDriver {
     private final PinnedVolumes volumes;
     private final ReplicatedVolumes replicated;
     private final GivenValues values;
+    private final FirewallGuard firewall;
 
     @Activate
     public ContainerDriver(
@@ -62,12 +63,14 @@ public final class ContainerDriver implements RuntimeDriver {
             @Reference Claims claims,
             @Reference PinnedVolumes volumes,
             @Reference ReplicatedVolumes replicated,
-            @Reference GivenValues values) {
+            @Reference GivenValues values,
+            @Reference FirewallGuard firewall) {
         this.engine = engine;
         this.claims = claims;
         this.volumes = volumes;
         this.replicated = replicated;
         this.values = values;
+        this.firewall = firewall;
     }
 
     @Override
@@ -107,6 +110,7 @@ public final class ContainerDriver implements RuntimeDriver {
             Handed handed = ends.add(hand(deployment, id, changed));
             Attachment place = ends.add(parts.network()
                     .attach(id, ServiceAddresses.ofReplica(deployment, number).map(InetAddress::ofLiteral)));
+            firewall.admit(place, deployment, parts);
             ReplicaFiles files = ends.add(ReplicaFiles.of(engine.home(), id));
             List<Mount> common = new ArrayList<>(files.names(deployment, number, place, engine.domain()));
             common.addAll(handed.mounts());

@@ -22,6 +22,7 @@ import network.mycelium.containers.machines.link.Overlay;
 import network.mycelium.containers.machines.link.Route;
 import network.mycelium.containers.machines.link.Tun;
 import network.mycelium.containers.machines.qemu.spec.Description;
+import network.mycelium.containers.network.bridge.Confinement;
 import network.mycelium.containers.network.bridge.MachineRoutes;
 import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
@@ -68,6 +69,7 @@ public final class MachineNetwork {
 
     private Set<InetAddress> machines = Set.of();
     private volatile Map<InetAddress, Route> ways = Map.of();
+    private volatile List<Confinement> confined = List.of();
 
     /// Where VMs went from this node, until the service directory knows it too.
     private final Map<InetAddress, Route> forwarded = new ConcurrentHashMap<>();
@@ -208,6 +210,21 @@ public final class MachineNetwork {
         }
     }
 
+    /// The addresses of the VMs that are connected here.
+    public synchronized Set<InetAddress> connected() {
+        return Set.copyOf(plugs);
+    }
+
+    public void confine(List<Confinement> all) {
+        confined = all;
+    }
+
+    /// The firewall of another node lets only responses reach that node's address.
+    private boolean isForbidden(InetAddress source, InetAddress destination) {
+        return !NetworkSettings.NODES.contains(destination)
+                && confined.stream().anyMatch(one -> one.forbids(source, destination));
+    }
+
     private Route route(InetAddress address) {
         Route known = ways.getOrDefault(address, Route.LOCAL);
         return known instanceof Route.Nowhere ? forwarded.getOrDefault(address, known) : known;
@@ -260,6 +277,7 @@ public final class MachineNetwork {
         try {
             MachineRoutes routes = network.machines(own, MTU);
             Overlay overlay = Overlay.start(tun, own, this::route, this::stream);
+            overlay.forbid(this::isForbidden);
             Registration told =
                     directory.register(new Service(NODES, Overlay.PROTOCOL, Map.of(ADDRESS, own.getHostAddress())));
             open = new Open(own, overlay, routes, told);

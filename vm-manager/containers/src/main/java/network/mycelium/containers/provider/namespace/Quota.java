@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import network.mycelium.containers.network.bridge.Subnet;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.node.command.Sizes;
@@ -16,7 +17,8 @@ import network.mycelium.support.json.Fields;
 /// @param limits a resource that is absent has no limit
 /// @param volumeSize the size of each new volume, in bytes
 /// @param allowed the other namespaces that may connect to its services
-public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> allowed) {
+/// @param egress the other namespaces and the private address ranges to which it may connect
+public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> allowed, List<String> egress) {
     public static final long DEFAULT_VOLUME_SIZE = 1L << 30;
     public static final int MOST_ALLOWED = 64;
     public static final Quota UNLIMITED = new Quota(Map.of(), DEFAULT_VOLUME_SIZE, List.of());
@@ -55,6 +57,17 @@ public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> al
     public Quota {
         limits = Map.copyOf(limits);
         allowed = List.copyOf(allowed);
+        egress = List.copyOf(egress);
+        egress.stream().filter(Quota::isRange).forEach(Subnet::parse);
+    }
+
+    public Quota(Map<Resource, Long> limits, long volumeSize, List<String> allowed) {
+        this(limits, volumeSize, allowed, List.of());
+    }
+
+    /// Whether an entry of `egress` is an address or a range. The name of a namespace has no dot.
+    public static boolean isRange(String entry) {
+        return entry.contains(".") || entry.contains(":");
     }
 
     /// Ignores fields of later versions.
@@ -74,11 +87,15 @@ public record Quota(Map<Resource, Long> limits, long volumeSize, List<String> al
         return new Quota(
                 limits,
                 fields.whole(VOLUME_SIZE, DEFAULT_VOLUME_SIZE, 1, 1L << 46),
-                fields.texts("allowed", MOST_ALLOWED));
+                fields.texts("allowed", MOST_ALLOWED),
+                fields.texts("egress", MOST_ALLOWED));
     }
 
     public byte[] toBytes() {
         Map<String, Object> fields = new TreeMap<>(Map.of(VOLUME_SIZE, volumeSize, "allowed", allowed));
+        if (!egress.isEmpty()) {
+            fields.put("egress", egress);
+        }
         limits.forEach((resource, limit) -> fields.put(resource.field, limit));
         return Json.write(fields).getBytes(StandardCharsets.UTF_8);
     }

@@ -36,12 +36,18 @@ public final class Tenants {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /// For each tenant, the other namespaces that may connect to it.
-    public Map<String, Set<String>> allowed() {
+    /// The quota of each tenant.
+    public Map<String, Quota> all() {
         return statements.of(KIND).stream()
                 .filter(statement -> statement.body().length > 0)
+                .collect(Collectors.toMap(Statement::key, Tenants::read));
+    }
+
+    /// For each tenant, the other namespaces that may connect to it.
+    public Map<String, Set<String>> allowed() {
+        return all().entrySet().stream()
                 .collect(Collectors.toMap(
-                        Statement::key, statement -> Set.copyOf(read(statement).allowed())));
+                        Map.Entry::getKey, one -> Set.copyOf(one.getValue().allowed())));
     }
 
     /// Empty if the namespace is not a tenant. A malformed statement permits no replicas.

@@ -270,8 +270,7 @@ public final class Services {
     private Optional<Dns> names(InetAddress gateway, String ending) {
         namesProblem = Optional.empty();
         try {
-            DnsSettings usual = DnsSettings.of(gateway);
-            return Optional.of(new Dns(new DnsSettings(usual.address(), ending, usual.resolvers())));
+            return Optional.of(new Dns(DnsSettings.of(gateway, ending)));
         } catch (IOException | IllegalArgumentException e) {
             namesProblem = Optional.of(e.getMessage());
             LOG.log(Level.WARNING, "DNS is unavailable to this node''s containers: {0}", e.getMessage());

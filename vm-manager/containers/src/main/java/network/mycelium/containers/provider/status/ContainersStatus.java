@@ -8,6 +8,7 @@ import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.driver.FirewallGuard;
 import network.mycelium.containers.provider.machine.Endophytes;
 import network.mycelium.containers.provider.run.LocalDeployments;
 import network.mycelium.containers.provider.serve.Services;
@@ -32,17 +33,20 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
     private final LocalDeployments deployments;
     private final Services services;
     private final Endophytes endophytes;
+    private final FirewallGuard firewall;
 
     @Activate
     public ContainersStatus(
             @Reference Engine engine,
             @Reference LocalDeployments deployments,
             @Reference Services services,
-            @Reference Endophytes endophytes) {
+            @Reference Endophytes endophytes,
+            @Reference FirewallGuard firewall) {
         this.engine = engine;
         this.deployments = deployments;
         this.services = services;
         this.endophytes = endophytes;
+        this.firewall = firewall;
     }
 
     @Override
@@ -85,6 +89,10 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                                 new Problem(
                                         "this node cannot run containers: " + why,
                                         "see `component info containers` for the requirements; other nodes run the containers meanwhile")));
+        firewall.problem()
+                .ifPresent(why -> problems.add(new Problem(
+                        "the firewall rules of containers cannot be loaded: " + why,
+                        "check that `nft list ruleset` works; containers may not be isolated meanwhile")));
         deployments.instances().forEach((instance, health) -> {
             if (health.state() == State.FAILED || health.state() == State.UNFIT) {
                 problems.add(new Problem(
@@ -113,7 +121,11 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                 .forEach(view -> problems.add(new Problem(
                         "this node cannot connect to a replica of " + view.key(),
                         "`container services` names its node; check the links and firewalls between the two")));
-        return new Finding(value().toString(), problems);
+        String warning = engine.partsNow()
+                .flatMap(parts -> parts.runtime().warning())
+                .map(text -> "; " + text)
+                .orElse("");
+        return new Finding(value() + warning, problems);
     }
 
     @Override

@@ -10,6 +10,7 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.registry.Registries;
 import network.mycelium.containers.images.store.ImageStore;
 
 /// Decides which image a tag means: an import on an operator's node, else what the registry says. If the registry
@@ -51,6 +52,9 @@ public final class TagResolver {
         try {
             current = fetcher.find(tag, registry);
         } catch (IOException e) {
+            if (Registries.isRefusal(e)) {
+                throw unknown(tag, "%s refused: %s".formatted(tag.registry(), ImageFault.reason(e)));
+            }
             return lastKnown(tag, known, e);
         }
         return ofRegistry(tag, current.orElseThrow(() -> unknown(tag, "%s has no such tag".formatted(tag.registry()))));

@@ -115,6 +115,11 @@ public final class Registries implements Origin {
         }
     }
 
+    /// Whether a registry denied access. Unlike an outage, that does not pass.
+    public static boolean isRefusal(Throwable failure) {
+        return failure instanceof Web.DeniedException || (failure.getCause() != null && isRefusal(failure.getCause()));
+    }
+
     /// Whether a registry accepts credentials, as `docker login` asks.
     ///
     /// @throws IOException if it gives no answer

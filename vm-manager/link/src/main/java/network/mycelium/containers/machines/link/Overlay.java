@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -44,6 +45,7 @@ public final class Overlay implements AutoCloseable {
     private final Map<String, PacketQueue> nodes = new ConcurrentHashMap<>();
     private final AtomicLong dropped = new AtomicLong();
     private final Thread reader = Thread.ofPlatform().daemon().name("packets").unstarted(this::read);
+    private volatile BiPredicate<InetAddress, InetAddress> forbidden = (_, _) -> false;
 
     private Overlay(Tun host, InetAddress own, Function<InetAddress, Route> ways, Streams streams) {
         this.host = host;
@@ -110,7 +112,24 @@ public final class Overlay implements AutoCloseable {
         }
     }
 
+    /// Keeps VMs from opening connections to other VMs, which the host's firewall does not see.
+    ///
+    /// @param rule whether a source may not reach a destination
+    public void forbid(BiPredicate<InetAddress, InetAddress> rule) {
+        forbidden = rule;
+    }
+
+    private boolean isForbidden(ByteBuffer packet) {
+        return !Packet.continuesTcp(packet)
+                && (machines.containsKey(Packet.destination(packet)) || !(way(packet) instanceof Route.Local))
+                && forbidden.test(Packet.address(Packet.source(packet)), Packet.address(Packet.destination(packet)));
+    }
+
     private void fromMachine(ByteBuffer packet) {
+        if (isForbidden(packet)) {
+            drop();
+            return;
+        }
         if (deliver(packet) || pass(packet)) {
             return;
         }

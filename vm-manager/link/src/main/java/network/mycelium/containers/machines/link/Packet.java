@@ -11,6 +11,8 @@ final class Packet {
     static final int HEADER = 20;
     static final int LARGEST = 65_535;
     static final byte UDP = 17;
+    private static final byte TCP = 6;
+    private static final int ACK = 0x10;
     private static final byte ICMP = 1;
     /// The one question of ICMP that an error may answer.
     private static final byte ECHO = 8;
@@ -64,6 +66,15 @@ final class Packet {
 
     static int destination(ByteBuffer packet) {
         return packet.getInt(packet.position() + 16);
+    }
+
+    /// Whether it is a whole TCP segment with an acknowledgement, which cannot open a connection.
+    static boolean continuesTcp(ByteBuffer packet) {
+        int flags = header(packet) + 13;
+        return protocol(packet) == TCP
+                && (packet.getShort(packet.position() + 6) & 0x3fff) == 0
+                && flags < packet.remaining()
+                && (packet.get(packet.position() + flags) & ACK) != 0;
     }
 
     /// Whether it is for many: nobody takes such packets on behalf of others.

@@ -26,10 +26,8 @@ import java.util.regex.Pattern;
 public final class NodeNetwork implements AutoCloseable {
     private static final Logger LOG = System.getLogger(NodeNetwork.class.getName());
     private static final Path NAMESPACES = Path.of("/run/netns");
-    private static final String FORWARDING = "/proc/sys/net/ipv4/ip_forward";
     /// Unassigned, and fixed, so that the kernel's tracked UDP flows still arrive after a restart of the node.
     private static final int PROXY_PORT = 4;
-    private static final String FORWARDED = "forwarding-was-off";
     /// What stands at a container's cable, so that the next process knows it.
     private static final Pattern CABLE = Pattern.compile("\\\\\\s+alias mycelium (\\S+) ([0-9.]+)(?: ([0-9.]+))?");
     private static final Pattern MAC = Pattern.compile("link/ether (\\S+)");
@@ -43,8 +41,10 @@ public final class NodeNetwork implements AutoCloseable {
     private final Map<InetAddress, InetAddress> replicas = new ConcurrentHashMap<>();
 
     private final Cables cables;
-    private volatile NetworkSettings settings;
-    private String redirection = "";
+    private final NetworkSettings settings;
+    /// Guarded by this.
+    private final Firewall firewall;
+
     private int last = 1;
     private boolean removed;
 
@@ -72,6 +72,7 @@ public final class NodeNetwork implements AutoCloseable {
                 .findFirst()
                 .orElse(null);
         range = before == null ? around.free(settings.containers(), NetworkSettings.PREFIX, names.number()) : before;
+        firewall = new Firewall(tools, rules, range, settings, this::known);
         try {
             if (before == null) {
                 // Of another range, or half made.
@@ -83,9 +84,8 @@ public final class NodeNetwork implements AutoCloseable {
             }
             cables = new Cables(tools, names, rules, pinMac());
             bridge();
-            forward();
             find();
-            rule();
+            firewall.load();
         } catch (IOException | RuntimeException e) {
             if (before == null) {
                 remove();
@@ -117,28 +117,25 @@ public final class NodeNetwork implements AutoCloseable {
                 "route replace local %s dev lo proto %d".formatted(settings.services(), UsedSubnets.PROTOCOL));
     }
 
-    /// Has the machine pass on what containers send outward. That it did not do so before stands at the bridge.
-    private void forward() throws IOException {
-        if (settings.outward()
-                && !tools.run("", List.of("cat", FORWARDING)).strip().equals("1")) {
-            tools.ip("link", "set", names.bridge(), "alias", FORWARDED);
-            tools.run("1", List.of("tee", FORWARDING));
-        }
-    }
-
-    private synchronized void rule() throws IOException {
-        tools.nft(rules.none() + rules.all(range, settings) + redirection + known());
-    }
-
-    /// Loads the rules again if one of their tables is gone.
+    /// Loads the rules again if another program has changed them, and adds those that Docker's firewall needs.
     ///
-    /// @return whether that was necessary
+    /// @return whether they had changed
     public synchronized boolean restoreRules() throws IOException {
-        if (removed || rules.areAmong(tools.run("", List.of("nft", "list", "tables")))) {
-            return false;
+        return !removed && firewall.restore();
+    }
+
+    /// The cheap part of [#restoreRules]: it follows the host's `ip_forward`.
+    public synchronized void followForwarding() throws IOException {
+        if (!removed) {
+            firewall.followForwarding();
         }
-        rule();
-        return true;
+    }
+
+    /// Confines these from now on, and no others. Open connections that are no longer allowed break.
+    public synchronized void confine(List<Confinement> all) throws IOException {
+        if (!removed) {
+            firewall.confine(all);
+        }
     }
 
     /// Where the proxy receives the traffic of undeclared ports.
@@ -150,9 +147,7 @@ public final class NodeNetwork implements AutoCloseable {
     ///
     /// @throws IOException if the kernel lacks the modules for that
     public synchronized void redirect() throws IOException {
-        String wanted = rules.redirection(settings.services(), proxy());
-        tools.nft(wanted);
-        redirection = wanted;
+        firewall.redirect(proxy());
     }
 
     /// The replica address of the container with an address on the bridge. Does not block.
@@ -162,12 +157,7 @@ public final class NodeNetwork implements AutoCloseable {
 
     /// Whether containers reach what is outside of this machine from now on, those that run already too.
     public synchronized void outward(boolean allowed) throws IOException {
-        if (settings.outward() == allowed) {
-            return;
-        }
-        settings = new NetworkSettings(settings.node(), settings.services(), settings.containers(), allowed);
-        forward();
-        rule();
+        firewall.configure(new NetworkSettings(settings.node(), settings.services(), settings.containers(), allowed));
     }
 
     private void find() throws IOException {
@@ -305,7 +295,6 @@ public final class NodeNetwork implements AutoCloseable {
         synchronized (this) {
             removed = true;
         }
-        quietly(() -> tools.nft(rules.none()));
         List<String> places = new ArrayList<>();
         synchronized (this) {
             for (String container : attachments.keySet()) {
@@ -320,26 +309,20 @@ public final class NodeNetwork implements AutoCloseable {
         }
         quietly(() -> tools.ip("link", "del", names.machines()));
         quietly(() -> MachineRoutes.remove(tools, names));
-        quietly(() -> {
-            boolean forwarded =
-                    tools.ip("-o", "link", "show", "dev", names.bridge()).contains("alias " + FORWARDED);
-            removeBridge();
-            leave(forwarded, UsedSubnets.of(tools).ours());
-        });
+        removeBridge();
+        quietly(this::leave);
+        // Last, because they guard the forwarding.
+        quietly(firewall::remove);
     }
 
     /// The last node on a machine takes back what all need.
-    private void leave(boolean forwarded, List<UsedSubnets.Use> others) throws IOException {
-        if (!others.isEmpty()) {
-            if (forwarded) {
-                tools.ip("link", "set", others.getFirst().device(), "alias", FORWARDED);
-            }
-            return;
+    private void leave() throws IOException {
+        if (UsedSubnets.of(tools).ours().isEmpty()) {
+            quietly(firewall::leaveHost);
+            tools.ip(
+                    List.of(),
+                    "route del local %s dev lo proto %d".formatted(settings.services(), UsedSubnets.PROTOCOL));
         }
-        if (forwarded) {
-            tools.run("0", List.of("tee", FORWARDING));
-        }
-        tools.ip(List.of(), "route del local %s dev lo proto %d".formatted(settings.services(), UsedSubnets.PROTOCOL));
     }
 
     private void removeBridge() {

@@ -3,6 +3,10 @@ package network.mycelium.containers.network.bridge;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// The rules of a node's network, for `nft`.
 ///
@@ -10,13 +14,34 @@ import java.util.List;
 /// @param cables what the names of its containers' cables begin with
 /// @param machines the device that leads to virtual machines
 record Rules(String name, String cables, String machines) {
+    private static final String TENANTS = "-tenants";
+
+    /// What is not the public internet: private, shared, link-local, benchmark and reserved addresses.
+    private static final List<String> PRIVATE = List.of(
+            "0.0.0.0/8",
+            "10.0.0.0/8",
+            "100.64.0.0/10",
+            "169.254.0.0/16",
+            "172.16.0.0/12",
+            "192.0.0.0/24",
+            "192.168.0.0/16",
+            "198.18.0.0/15",
+            "224.0.0.0/3");
+
+    /// With `br_netfilter`, the frames of the host's own bridges pass here too.
+    private static final String NO_ROUTER = """
+            meta iifkind "bridge" meta oifkind "bridge" accept
+            meta nfproto ipv4 iifname != "my-*" oifname != "my-*" drop""";
+
     /// Containers reach services and the outside, and nobody reaches them but this machine: each other's ports only
     /// through a service's address, where its policy counts. None speaks with another one's address.
     ///
     /// Virtual machines reach what containers do. They see this host and its containers by one address. There they
     /// answer and begin nothing, for those of all nodes come in.
     /// They ask their router for names, which is at the same address on each node.
-    String all(Subnet containers, NetworkSettings settings) {
+    ///
+    /// @param isRouter whether the host forwards for others too
+    String all(Subnet containers, NetworkSettings settings, boolean isRouter) {
         return """
                 table inet NAME {
                   chain names {
@@ -40,6 +65,7 @@ record Rules(String name, String cables, String machines) {
                     oifname "MACHINES" drop
                     oifname "NAME" ct state established,related accept
                     oifname "NAME" drop
+                    OTHERS
                   }
                   chain in {
                     type filter hook input priority 0;
@@ -68,7 +94,70 @@ record Rules(String name, String cables, String machines) {
                 .replace("CABLES", cables)
                 .replace("CONTAINERS", containers.toString())
                 .replace("SERVICES", settings.services().toString())
-                .replace("OUTWARD", settings.outward() ? "accept" : "drop");
+                .replace("OUTWARD", settings.outward() ? "accept" : "drop")
+                .replace("OTHERS", isRouter ? "" : NO_ROUTER);
+    }
+
+    /// The table that confines tenants. It sees destinations before they are redirected to the proxy.
+    String tenants(Subnet containers, NetworkSettings settings, List<Confinement> all) {
+        if (all.isEmpty()) {
+            return noTenants();
+        }
+        var each = new StringBuilder();
+        for (Confinement one : all) {
+            String sources = "ip saddr " + set(one.sources().stream().map(InetAddress::getHostAddress));
+            if (!one.allowed().isEmpty()) {
+                each.append("%s ip daddr %s accept\n".formatted(sources, set(one.allowed().stream())));
+            }
+            each.append(sources).append(" jump confined\n");
+        }
+        Stream<Subnet> own = Stream.of(settings.services(), settings.containers(), NetworkSettings.NODES);
+        Stream<InetAddress> resolvers = Stream.of(containers.address(1), settings.router());
+        return noTenants()
+                + """
+                table inet TABLE {
+                  chain confined {
+                    ip daddr RESOLVERS meta l4proto { tcp, udp } th dport 53 accept
+                    fib daddr type != unicast reject with icmp type admin-prohibited
+                    ip daddr CLOSED reject with icmp type admin-prohibited
+                  }
+                  chain tenants {
+                    type filter hook prerouting priority -150;
+                    iifname != { "NAME", "MACHINES" } accept
+                    ct direction reply accept
+                    ct state related accept
+                    EACH
+                  }
+                }
+                """.replace("TABLE", name + TENANTS)
+                        .replace("NAME", name)
+                        .replace("MACHINES", machines)
+                        .replace("RESOLVERS", set(resolvers.map(InetAddress::getHostAddress)))
+                        .replace("CLOSED", set(Stream.concat(PRIVATE.stream().map(Subnet::parse), own)))
+                        .replace("EACH", each);
+    }
+
+    private static String set(Stream<?> elements) {
+        return elements.map(Object::toString).distinct().collect(Collectors.joining(", ", "{ ", " }"));
+    }
+
+    String noTenants() {
+        return "table inet %1$s\ndelete table inet %1$s\n".formatted(name + TENANTS);
+    }
+
+    /// @param tables the result of [#ownOf]
+    boolean hasTenants(String tables) {
+        return tables.contains("table inet %s%s {".formatted(name, TENANTS));
+    }
+
+    /// The node's tables in the output of `nft list ruleset`.
+    String ownOf(String ruleset) {
+        return Pattern.compile(
+                        "^table \\S+ %s(%s)? \\{$.*?^}$".formatted(name, TENANTS), Pattern.MULTILINE | Pattern.DOTALL)
+                .matcher(ruleset)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.joining("\n"));
     }
 
     /// Redirects what containers and VMs send to a service or replica to the node's proxy, unless a socket is bound to
@@ -112,9 +201,10 @@ record Rules(String name, String cables, String machines) {
                 """.formatted(bridge.getHostAddress(), own.getHostAddress());
     }
 
-    /// @param tables the output of `nft list tables`
+    /// @param tables the result of [#ownOf]
     boolean areAmong(String tables) {
-        return tables.lines().toList().containsAll(List.of("table inet " + name, "table bridge " + name));
+        return tables.contains("table inet %s {".formatted(name))
+                && tables.contains("table bridge %s {".formatted(name));
     }
 
     /// Takes them away, whether they are there or not.

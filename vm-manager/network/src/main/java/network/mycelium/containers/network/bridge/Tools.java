@@ -2,6 +2,8 @@ package network.mycelium.containers.network.bridge;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +33,11 @@ class Tools {
         List<String> all = new ArrayList<>(List.of("ip"));
         all.addAll(List.of(words));
         return run("", all);
+    }
+
+    /// A short file of the kernel, as this network namespace sees it.
+    String read(Path file) throws IOException {
+        return (prefix.isEmpty() ? Files.readString(file) : run("", List.of("cat", file.toString()))).strip();
     }
 
     /// Rules that come all together, or not at all.

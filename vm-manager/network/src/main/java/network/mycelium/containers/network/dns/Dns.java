@@ -155,7 +155,7 @@ public final class Dns implements AutoCloseable {
             return;
         }
         Optional<Answer> known = lookUp(question, client);
-        boolean others = !settings.resolvers().isEmpty();
+        boolean others = !settings.resolvers().get().isEmpty();
         Optional<Name> external = known.flatMap(answer -> answer.alias(question.type()));
         Runnable work;
         if (external.isPresent()) {
@@ -186,7 +186,7 @@ public final class Dns implements AutoCloseable {
                         .toWire();
                 Optional<Answer> known = lookUp(Question.parse(query), client);
                 if (known.isEmpty()) {
-                    return settings.resolvers().isEmpty() ? all : all.then(resolve(query));
+                    return settings.resolvers().get().isEmpty() ? all : all.then(resolve(query));
                 }
                 all = all.then(known.get());
                 if (known.get().records().isEmpty()) {

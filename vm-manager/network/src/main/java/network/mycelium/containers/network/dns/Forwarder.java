@@ -10,6 +10,7 @@ import java.net.Socket;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 import org.xbill.DNS.Header;
 
 /// Asks the machine's resolvers what is not known here, and hands their answers on as they are.
@@ -21,10 +22,10 @@ final class Forwarder {
     /// What resolvers send by UDP, at most.
     private static final int PACKET = 4 << 10;
 
-    private final List<InetSocketAddress> resolvers;
+    private final Supplier<List<InetSocketAddress>> resolvers;
     private final Semaphore slots = new Semaphore(MAX);
 
-    Forwarder(List<InetSocketAddress> resolvers) {
+    Forwarder(Supplier<List<InetSocketAddress>> resolvers) {
         this.resolvers = resolvers;
     }
 
@@ -48,7 +49,7 @@ final class Forwarder {
         }
         try {
             IOException last = new IOException("This host has no DNS resolvers");
-            for (InetSocketAddress resolver : resolvers) {
+            for (InetSocketAddress resolver : resolvers.get()) {
                 try {
                     return way.ask(resolver, packet);
                 } catch (IOException e) {

@@ -112,6 +112,10 @@ final class MachineLab implements AutoCloseable {
         return Channels.newOutputStream(pipe.sink());
     }
 
+    Overlay overlayOf(int node) {
+        return overlays.get(node);
+    }
+
     /// Has the machine go on at another node.
     void move(int node) throws IOException {
         if (link != null) {

@@ -3,6 +3,7 @@ package network.mycelium.containers.network.bridge;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.DataInputStream;
@@ -132,6 +133,33 @@ class MachineRoutesTest {
             try (Socket after = connect(lab.laboratory.host(1), address)) {
                 talk(after, 0, 10);
             }
+        }
+    }
+
+    @Test
+    void a_confined_machine_opens_no_private_connection_and_still_responds() throws Exception {
+        try (var lab = new MachineLab(folder, 2, 1500)) {
+            echo(lab.machine());
+            echo(lab.laboratory.host(1));
+            lab.networks.getFirst().confine(List.of(new Confinement(List.of(MachineLab.MACHINE), List.of())));
+            lab.overlayOf(0).forbid((_, _) -> true);
+
+            assertThatIOException()
+                    .isThrownBy(
+                            () -> connect(lab.machine(), lab.laboratory.host(1).address()))
+                    .withMessageContaining("No route to host");
+            for (int node = 0; node < 2; node++) {
+                try (Socket in = connect(lab.laboratory.host(node), MachineLab.MACHINE.getHostAddress())) {
+                    talk(in, 0, 3);
+                }
+            }
+            long dropped = lab.overlayOf(0).dropped();
+            lab.machine()
+                    .run(
+                            "bash",
+                            "-c",
+                            "echo x >/dev/udp/%s/7".formatted(MachineLab.own(1).getHostAddress()));
+            await().until(() -> lab.overlayOf(0).dropped() > dropped);
         }
     }
 

@@ -50,7 +50,7 @@ class NodeNetworkTest {
                         .lines()
                         .filter(NodeNetworkTest::isOurs)
                         .toList()
-                + tools.run("", List.of("cat", "/proc/sys/net/ipv4/ip_forward"));
+                + tools.run("", List.of("sh", "-c", "cat /proc/sys/net/ipv4/conf/*/forwarding"));
     }
 
     /// Others may test containers on this machine.
@@ -89,8 +89,11 @@ class NodeNetworkTest {
             String whole = rules();
             assertThat(network.restoreRules()).isFalse();
 
-            for (String removal :
-                    List.of("flush ruleset", "delete table inet " + bridge, "delete table bridge " + bridge)) {
+            for (String removal : List.of(
+                    "flush ruleset",
+                    "delete table inet " + bridge,
+                    "delete table bridge " + bridge,
+                    "flush chain inet %s through".formatted(bridge))) {
                 tools.nft(removal + "\n");
 
                 assertThat(network.restoreRules()).as(removal).isTrue();

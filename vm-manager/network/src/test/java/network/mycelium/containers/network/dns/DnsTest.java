@@ -7,6 +7,8 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +27,7 @@ import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -292,7 +295,17 @@ class DnsTest {
     void a_container_learns_whom_to_ask() {
         assertThat(settings(List.of()).resolvConf("shop"))
                 .startsWith("nameserver 127.0.0.1\nsearch shop.svc.cluster.local svc.cluster.local cluster.local\n");
-        assertThat(DnsSettings.resolvers("# x\nnameserver 127.0.0.1\nnameserver 9.9.9.9\nsearch y", LOOPBACK))
-                .containsExactly(new InetSocketAddress("9.9.9.9", 53));
+    }
+
+    @Test
+    void the_resolvers_follow_the_hosts_file(@TempDir Path temp) throws IOException {
+        var resolvers = new HostResolvers(temp.resolve("resolv.conf"), LOOPBACK);
+        assertThat(resolvers.get()).isEmpty();
+
+        Files.writeString(resolvers.file(), "# x\nnameserver 127.0.0.1\nnameserver 9.9.9.9\nsearch y");
+        assertThat(resolvers.get()).containsExactly(new InetSocketAddress("9.9.9.9", 53));
+
+        Files.writeString(resolvers.file(), "nameserver fe80::1%gone0\r\nnameserver 192.168.1.1# router\r\n");
+        assertThat(resolvers.get()).containsExactly(new InetSocketAddress("192.168.1.1", 53));
     }
 }

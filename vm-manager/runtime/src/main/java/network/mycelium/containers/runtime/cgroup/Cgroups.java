@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -82,12 +83,28 @@ public final class Cgroups {
     public List<String> missing() {
         Set<String> present = new HashSet<>();
         trees.forEach(tree -> present.addAll(unified ? enabled(tree) : tree.controllers()));
-        return Stream.of("cpu", "memory", "pids").filter(one -> !present.contains(one)).toList();
+        return Stream.of("cpu", "memory", "pids")
+                .filter(one -> !present.contains(one))
+                .toList();
+    }
+
+    /// Says what is [#missing], and what to do.
+    public Optional<String> warning() {
+        List<String> missing = missing();
+        String remedy = missing.contains("memory")
+                ? "; on a Raspberry Pi, append cgroup_enable=memory to the line in /boot/firmware/cmdline.txt, and reboot"
+                : "";
+        return Optional.of(String.join(" and ", missing))
+                .filter(names -> !names.isEmpty())
+                .map(names -> "%s limits are not enforced, because this host lacks that cgroup controller%s"
+                        .formatted(names, remedy));
     }
 
     private static List<String> enabled(Tree tree) {
         try {
-            return List.of(Files.readString(tree.folder().resolve("cgroup.controllers")).strip().split(" "));
+            return List.of(Files.readString(tree.folder().resolve("cgroup.controllers"))
+                    .strip()
+                    .split(" "));
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the cgroup controllers in " + tree.folder(), e);
         }

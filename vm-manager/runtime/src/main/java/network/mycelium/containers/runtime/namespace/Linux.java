@@ -69,7 +69,8 @@ final class Linux {
 
     /// A recursive bind mount that is attached nowhere. It ends with its descriptor, unless it is attached.
     static Descriptor detachedMount(Path source) throws IOException {
-        return new Descriptor(call("open_tree " + source, OPEN_TREE, HERE, source, CLONE_TREE | CLOSE_ON_EXEC | RECURSIVE));
+        return new Descriptor(
+                call("open_tree " + source, OPEN_TREE, HERE, source, CLONE_TREE | CLOSE_ON_EXEC | RECURSIVE));
     }
 
     /// Sets flags of a detached mount and of all below it, and makes them private.

@@ -18,14 +18,17 @@ public final class NamespaceThread {
         var result = new AtomicReference<T>();
         var failure = new AtomicReference<Throwable>();
         try (Linux.Descriptor target = Linux.open(namespace)) {
-            Thread thread = Thread.ofPlatform().daemon().name("container-namespace").start(() -> {
-                try {
-                    Linux.enter(target);
-                    result.set(step.take());
-                } catch (IOException | RuntimeException | Error e) {
-                    failure.set(e);
-                }
-            });
+            Thread thread = Thread.ofPlatform()
+                    .daemon()
+                    .name("container-namespace")
+                    .start(() -> {
+                        try {
+                            Linux.enter(target);
+                            result.set(step.take());
+                        } catch (IOException | RuntimeException | Error e) {
+                            failure.set(e);
+                        }
+                    });
             join(thread);
         }
         if (failure.get() != null) {

@@ -40,7 +40,9 @@ public final class UserNamespace {
 
     /// The host's ID of root in the namespace of a process.
     public static int rootOf(long pid) throws IOException {
-        String[] first = Files.readString(Path.of("/proc", Long.toString(pid), "uid_map")).strip().split("\\s+", 3);
+        String[] first = Files.readString(Path.of("/proc", Long.toString(pid), "uid_map"))
+                .strip()
+                .split("\\s+", 3);
         return Integer.parseInt(first[1]);
     }
 

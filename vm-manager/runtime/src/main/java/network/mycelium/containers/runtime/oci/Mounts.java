@@ -55,7 +55,12 @@ final class Mounts {
             all.add(
                     wanted.inMemory()
                             ? inMemory(wanted, spec.limits().tmpfsSize())
-                            : bind(wanted, isStaged ? UserNamespace.mount(i) : wanted.source().toAbsolutePath(), KERNEL));
+                            : bind(
+                                    wanted,
+                                    isStaged
+                                            ? UserNamespace.mount(i)
+                                            : wanted.source().toAbsolutePath(),
+                                    KERNEL));
         }
         return all;
     }
@@ -65,7 +70,8 @@ final class Mounts {
         return mount("tmpfs", "tmpfs", wanted.target(), "nosuid", "nodev", "mode=1777", size, access);
     }
 
-    /// `ro` alone leaves the mounts below a directory writable. An older kernel cannot change that, so they are omitted.
+    /// `ro` alone leaves the mounts below a directory writable. An older kernel cannot change that, so they are
+    /// omitted.
     static Map<String, Object> bind(Mount wanted, Path source, String kernel) {
         var options = new ArrayList<>(List.of("rprivate", "nosuid", "nodev", wanted.readOnly() ? "ro" : "rw"));
         if (!wanted.readOnly()) {

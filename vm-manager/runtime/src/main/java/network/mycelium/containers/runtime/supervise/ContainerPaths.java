@@ -60,7 +60,11 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         link("memory", machine.cgroups().folder("memory", group));
         boolean isStaged = spec.security().userNamespace();
         for (int i = 0; i < spec.layers().size(); i++) {
-            link(Integer.toString(i), isStaged ? state.resolve(UserNamespace.layer(i)) : spec.layers().get(i));
+            link(
+                    Integer.toString(i),
+                    isStaged
+                            ? state.resolve(UserNamespace.layer(i))
+                            : spec.layers().get(i));
         }
         if (isStaged) {
             UserNamespace.own(own.resolve("upper"), UserNamespace.ROOT);

@@ -48,7 +48,8 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     }
 
     /// The supervisor writes a line when its stage is ready, and goes on when it reads one.
-    private static Process superviseStaged(Machine machine, ContainerPaths place, ContainerSpec spec) throws IOException {
+    private static Process superviseStaged(Machine machine, ContainerPaths place, ContainerSpec spec)
+            throws IOException {
         Process process = machine.supervisor("run", place.state(), ContainerPaths.layers(spec))
                 .redirectError(place.state().resolve("supervisor.log").toFile())
                 .start();

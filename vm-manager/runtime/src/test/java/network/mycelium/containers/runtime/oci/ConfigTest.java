@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigTest {
     @ParameterizedTest
-    @CsvSource({"4.19.0, false", "5.4.0-1, false", "5.10.0-28-amd64, false", "5.12.0, true", "6.1.0, true", "30.1, true"})
+    @CsvSource({"4.19.0, false", "5.4.0-1, false", "5.10.0-28-amd64, false", "5.12.0, true", "6.1.0, true", "30.1, true"
+    })
     void a_read_only_mount_includes_those_below_it_only_if_they_become_read_only(String kernel, boolean isRecursive) {
         var media = new Mount(Path.of("/srv/media"), "/media", true, false);
 

@@ -1,0 +1,187 @@
+package network.mycelium.containers.provider.driver;
+
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import network.mycelium.component.Director;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.network.bridge.Attachment;
+import network.mycelium.containers.network.bridge.Confinement;
+import network.mycelium.containers.network.bridge.NodeNetwork;
+import network.mycelium.containers.network.pump.FirewallEvents;
+import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.UnfitException;
+import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.machine.MachineNetwork;
+import network.mycelium.containers.provider.namespace.Egress;
+import network.mycelium.containers.provider.namespace.Quota;
+import network.mycelium.containers.provider.namespace.Tenants;
+import network.mycelium.containers.runtime.Container;
+import network.mycelium.identity.Statements;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/// Confines the containers and VMs of tenants, and restores the node's rules after the host has changed them, as a
+/// reload of Debian's firewall does. Thread-safe.
+@Component(immediate = true, service = FirewallGuard.class)
+public final class FirewallGuard {
+    private static final Logger LOG = System.getLogger(FirewallGuard.class.getName());
+
+    /// For the host's `ip_forward`, which raises no event.
+    private static final Duration PERIOD = Duration.ofSeconds(10);
+
+    private static final Duration SPACING = Duration.ofSeconds(1);
+
+    private final Engine engine;
+    private final Tenants tenants;
+    private final Director director;
+    private final MachineNetwork machines;
+    private final ControlLoop loop =
+            ControlLoop.every("containers-firewall", PERIOD, this::pass).aligned();
+    private final AtomicBoolean mayHaveChanged = new AtomicBoolean(true);
+    private final AutoCloseable listening;
+    private volatile Optional<FirewallEvents> events = Optional.empty();
+    private volatile Optional<String> problem = Optional.empty();
+
+    // Guarded by this. Each is kept until it has stopped, which may be long after its deployment has gone.
+    private final Map<String, String> containerNamespaces = new HashMap<>();
+    private final Map<InetAddress, String> vmNamespaces = new HashMap<>();
+    private final Directed directed = new Directed();
+    private boolean hasAdopted;
+
+    @Activate
+    public FirewallGuard(
+            @Reference Engine engine,
+            @Reference Tenants tenants,
+            @Reference Director director,
+            @Reference Statements statements,
+            @Reference MachineNetwork machines) {
+        this.engine = engine;
+        this.tenants = tenants;
+        this.director = director;
+        this.machines = machines;
+        this.listening = statements.listen(_ -> loop.wake());
+    }
+
+    @Activate
+    void activate() {
+        loop.start();
+    }
+
+    /// Applies the rules of its namespace to a container that is about to start.
+    synchronized void admit(Attachment place, Deployment deployment, Engine.Parts parts) throws IOException {
+        containerNamespaces.put(place.container(), deployment.namespace());
+        confine(parts);
+    }
+
+    private void pass() throws InterruptedException {
+        try {
+            Engine.Parts parts = engine.parts();
+            if (events.isEmpty()) {
+                listen();
+            }
+            confine(parts);
+            if (mayHaveChanged.getAndSet(false)
+                    || events.filter(FirewallEvents::isListening).isEmpty()) {
+                restore(parts.network());
+            }
+            parts.network().followForwarding();
+            problem = Optional.empty();
+        } catch (IOException e) {
+            mayHaveChanged.set(true);
+            problem = Optional.of(e.getMessage());
+        } catch (UnfitException e) {
+            LOG.log(Level.DEBUG, "There is no firewall to keep: {0}", e.getMessage());
+        }
+    }
+
+    private void listen() {
+        try {
+            events = Optional.of(new FirewallEvents(() -> {
+                mayHaveChanged.set(true);
+                loop.wakeSpaced(SPACING);
+            }));
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "The firewall is polled: {0}", e.getMessage());
+        }
+    }
+
+    private static void restore(NodeNetwork network) throws IOException {
+        if (network.restoreRules()) {
+            LOG.log(Level.WARNING, "Another program changed the firewall rules of containers. They are restored.");
+        }
+    }
+
+    private synchronized void confine(Engine.Parts parts) throws IOException {
+        if (!hasAdopted) {
+            parts.runtime().found().forEach(this::adopt);
+            hasAdopted = true;
+        }
+        Map<String, Attachment> places = parts.network().attachments();
+        containerNamespaces.keySet().retainAll(places.keySet());
+        Map<String, Quota> quotas = new TreeMap<>(tenants.all());
+        Collection<Deployment> deployments = quotas.isEmpty()
+                ? List.of()
+                : directed.all(director.directives()).values();
+        vmNamespaces.keySet().retainAll(machines.connected());
+        deployments.stream()
+                .filter(one -> one.machine().isPresent() && !one.address().isEmpty())
+                .forEach(one -> vmNamespaces.put(InetAddress.ofLiteral(one.address()), one.namespace()));
+        Map<InetAddress, String> sources = new TreeMap<>(Comparator.comparing(InetAddress::getHostAddress));
+        sources.putAll(vmNamespaces);
+        containerNamespaces.forEach(
+                (id, namespace) -> sources.put(places.get(id).address(), namespace));
+        var egress = new Egress(quotas, deployments);
+        List<Confinement> all = new ArrayList<>();
+        for (String tenant : quotas.keySet()) {
+            List<InetAddress> own = sources.keySet().stream()
+                    .filter(source -> sources.get(source).equals(tenant))
+                    .toList();
+            if (!own.isEmpty()) {
+                all.add(new Confinement(own, egress.of(tenant)));
+            }
+        }
+        machines.confine(all);
+        parts.network().confine(all);
+    }
+
+    private void adopt(Container container) {
+        try {
+            Optional.ofNullable(container.labels().get(Specs.DOCUMENT))
+                    .map(text -> Document.parse(text).deployment().namespace())
+                    .ifPresent(namespace -> containerNamespaces.put(container.id(), namespace));
+        } catch (IllegalArgumentException e) {
+            LOG.log(Level.WARNING, "The namespace of {0} is unknown: {1}", container.id(), e.getMessage());
+        }
+    }
+
+    /// Why the rules cannot be loaded; empty while they are in effect.
+    public Optional<String> problem() {
+        return problem;
+    }
+
+    @Deactivate
+    public void deactivate() throws Exception {
+        listening.close();
+        loop.cancel();
+        loop.join();
+        if (events.isPresent()) {
+            events.get().close();
+        }
+    }
+}

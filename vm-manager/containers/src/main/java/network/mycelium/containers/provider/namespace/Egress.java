@@ -1,0 +1,41 @@
+package network.mycelium.containers.provider.namespace;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.network.bridge.Subnet;
+
+/// What the containers and VMs of tenants may reach besides the public internet.
+///
+/// @param tenants the quota of each
+public record Egress(Map<String, Quota> tenants, Collection<Deployment> deployments) {
+    private static final int BLOCK_PREFIX = Integer.SIZE - Integer.numberOfTrailingZeros(ServiceAddresses.BLOCK);
+
+    /// The addresses of the services and replicas that are open to a tenant, and the ranges that an operator allowed.
+    public List<Subnet> of(String tenant) {
+        List<String> egress = tenants.get(tenant).egress();
+        Stream<String> services = deployments.stream()
+                .filter(one -> !one.address().isEmpty())
+                .filter(one ->
+                        one.namespace().equals(tenant) || egress.contains(one.namespace()) || invites(one, tenant))
+                .flatMap(one -> Stream.concat(Stream.of(one.address()), one.discovery().addressBlocks().stream()))
+                .map(first -> first + "/" + BLOCK_PREFIX);
+        return Stream.concat(egress.stream().filter(Quota::isRange), services)
+                .sorted()
+                .distinct()
+                .map(Subnet::parse)
+                .toList();
+    }
+
+    /// The proxy then applies the deployment's own rules.
+    private boolean invites(Deployment deployment, String tenant) {
+        return deployment.access().namespaces().contains(tenant)
+                || deployment.access().services().stream().anyMatch(service -> service.endsWith("." + tenant))
+                || tenants.getOrDefault(deployment.namespace(), Quota.UNLIMITED)
+                        .allowed()
+                        .contains(tenant);
+    }
+}
