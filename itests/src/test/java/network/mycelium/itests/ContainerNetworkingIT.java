@@ -195,6 +195,44 @@ class ContainerNetworkingIT {
     }
 
     @Test
+    void a_tenant_stays_inside_until_an_operator_opens_a_way() throws Exception {
+        network.container("namespace", "set", "guest").ok();
+        deploy("app", "guest", server(1, "'ports':[7000],'resources':{'memoryMiB':32}"))
+                .ok();
+        deploy("open", "other", server(1, "'ports':[7000]")).ok();
+        awaitBody("open.other:7000", "open-1");
+        try (ServerSocket lan = outside.call(() -> new ServerSocket(7001));
+                ServerSocket host = network.host(0).call(() -> new ServerSocket(lan.getLocalPort()))) {
+            String tries = """
+                    for to in "app 7000" "open.other 7000" "%s %d" "%s %d"; do
+                        nc $to -e true 2>/dev/null && echo open || echo closed
+                    done""".formatted(
+                    outside.address(), lan.getLocalPort(), network.host(0).address(), host.getLocalPort());
+            eventually(() -> assertThat(inGuest(tries)).containsExactly("open", "closed", "closed", "closed"));
+            assertThat(inGuest("""
+                            own=$(find /sys/fs/cgroup -name memory.max -o -name memory.limit_in_bytes)
+                            { echo 1073741824 >$own; } 2>/dev/null; cat $own""")).containsExactly("33554432");
+
+            for (int i = 0; i < NODES; i++) {
+                network.host(i).run("nft", "flush", "ruleset");
+            }
+            eventually(() -> assertThat(inGuest(tries)).containsExactly("open", "closed", "closed", "closed"));
+
+            network.container("namespace", "set", "guest", "--egress", "other," + outside.address())
+                    .ok();
+            eventually(() -> assertThat(inGuest(tries)).containsExactly("open", "open", "open", "closed"));
+        }
+    }
+
+    private static List<String> inGuest(String script) throws IOException {
+        return network.container("exec", "app.guest", "--", "sh", "-c", script)
+                .ok()
+                .out()
+                .lines()
+                .toList();
+    }
+
+    @Test
     void a_service_document_stands_for_its_targets_until_it_is_removed() throws Exception {
         deploy("blue", "shop", server(1, "'labels':{'app':'site'}")).ok();
         deploy("green", "shop", server(1, "'labels':{'app':'site'},'access':{'namespaces':['shop']}"))
