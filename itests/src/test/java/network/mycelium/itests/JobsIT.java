@@ -71,6 +71,14 @@ class JobsIT {
         }
         assertThat(out("job", "logs", "check")).containsPattern("(?s)failed.*code 3.*failed.*code 3");
         assertThat(out("logs", "migrate")).contains("schema is current");
+        String completed = out("jobs", "migrate", "--json");
+        network.nodes
+                .getLast()
+                .send("spore", "delete", "containers/jobs/migrate/", "--prefix")
+                .ok();
+        await().atMost(SOON)
+                .untilAsserted(
+                        () -> assertThat(out("jobs", "migrate", "--json")).isEqualTo(completed));
         assertThat(out("exec", "cache.shop", "--", "cat", "/proc/self/uid_map")).doesNotContain("4294967295");
         assertThat(rows(founder(), "container", "namespaces"))
                 .extracting(row -> row.getString("namespace") + ": " + row.getString("replicas"))

@@ -44,6 +44,15 @@ record JobRecord(
         return last().map(JobRun::number).orElse(0L) + 1;
     }
 
+    /// Whether it lacks an attempt, a run or the end of a run that the other has. No change of a record undoes those.
+    boolean isBehind(JobRecord other) {
+        return attempts < other.attempts || ended() < other.ended() || nextNumber() < other.nextNumber();
+    }
+
+    private long ended() {
+        return nextNumber() - (active().isPresent() ? 2 : 1);
+    }
+
     /// Replaces the newest run, or appends a new one, which also satisfies a request.
     JobRecord with(JobRun run) {
         List<JobRun> all = new ArrayList<>(runs);

@@ -60,6 +60,8 @@ final class JobWorker {
     private int obstacles;
     private long retryNanos;
     private long loggedRun;
+    /// This node's copy of the record; null until it is read.
+    private JobRecord copy;
 
     /// The services that all workers of a node share.
     ///
@@ -70,6 +72,7 @@ final class JobWorker {
             TaskLauncher launcher,
             StartGuard guard,
             JobLogs logs,
+            RecordCopies copies,
             ToLongFunction<String> nodes) {}
 
     /// @param text as it was directed
@@ -165,6 +168,9 @@ final class JobWorker {
         }
         Permit permit = host.guard().permit(spec);
         Stored stored = host.store().read(spec);
+        if (restored(spec, stored)) {
+            return Duration.ofMillis(20);
+        }
         Map<Long, Outcome> local = outcomes();
         int slots = Math.min(permit.replicas(), spec.replicas());
         JobRecord next = planner.step(
@@ -173,9 +179,26 @@ final class JobWorker {
             return Duration.ofMillis(20);
         }
         seen = next;
+        if (copy.isBehind(next)) {
+            host.copies().write(spec, next);
+        }
+        copy = next;
         Duration pause = apply(now, stored.job(), next, local);
         health = judge(now, next, permit);
         return health.state() == State.STARTING && pause.compareTo(ACTIVE) > 0 ? ACTIVE : pause;
+    }
+
+    /// @return whether the store had lost what this node knows
+    private boolean restored(Deployment spec, Stored stored) throws CoordinationException {
+        if (copy == null) {
+            copy = host.copies().read(spec);
+        }
+        // Each may have what the other lacks. The store then wins, or two nodes would overwrite each other for ever.
+        boolean isLost = stored.job().isBehind(copy) && !copy.isBehind(stored.job());
+        if (isLost && host.store().replace(spec, stored, copy)) {
+            LOG.log(Level.WARNING, "The record of {0} was deleted or set back. This node has restored it.", instance);
+        }
+        return isLost;
     }
 
     private Map<Long, Outcome> outcomes() {

@@ -67,7 +67,13 @@ public final class LocalJobs implements JobHost, MetricSource {
             @Reference StartGuard guard) {
         this.director = director;
         this.host = new JobWorker.Host(
-                engine.node(), store, launcher, guard, new JobLogs(engine.home().resolve("job-logs")), this::nodes);
+                engine.node(),
+                store,
+                launcher,
+                guard,
+                new JobLogs(engine.home().resolve("job-logs")),
+                new RecordCopies(engine.home().resolve("job-records")),
+                this::nodes);
     }
 
     @Activate
@@ -178,6 +184,7 @@ public final class LocalJobs implements JobHost, MetricSource {
         List<String> prefixes = deployed.stream().map(JobLogs::prefix).toList();
         try {
             host.logs().delete(name -> prefixes.stream().noneMatch(name::startsWith));
+            host.copies().retain(deployed);
             host.store().retireOthers(deployed.stream().map(JobStore::key).collect(Collectors.toSet()));
         } catch (CoordinationException | IOException e) {
             LOG.log(Level.INFO, "The records of removed jobs are retained for now: {0}", e.getMessage());
