@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.Coordination;
@@ -54,6 +55,7 @@ final class Caller {
     private final CommitBatcher batcher;
     private final GroupDelays delays;
     private final boolean failsFast;
+    private final AtomicBoolean closed;
     private volatile Optional<PeerId> leader = Optional.empty();
 
     /// @param here asked without a stream
@@ -66,6 +68,7 @@ final class Caller {
         this.delays =
                 new GroupDelays(() -> primary.here().map(Group::electionTimeout).orElse(Duration.ZERO), EventLoop::now);
         this.failsFast = false;
+        this.closed = new AtomicBoolean();
     }
 
     private Caller(Caller original) {
@@ -76,11 +79,17 @@ final class Caller {
         this.batcher = original.batcher;
         this.delays = original.delays;
         this.failsFast = true;
+        this.closed = original.closed;
     }
 
     /// A caller whose requests fail once the group has had no leader for about [Coordination#TIMEOUT].
     Caller failingFast() {
         return new Caller(this);
+    }
+
+    /// Requests end after their present round. Their retries would keep a lease from the component's next instance.
+    void close() {
+        closed.set(true);
     }
 
     GroupDelays delays() {
@@ -160,15 +169,6 @@ final class Caller {
         Answer answer = here.rpc().callEncoded(protocol -> host.open(server, protocol), message, limit);
         dials.answered(System.nanoTime());
         return answer;
-    }
-
-    /// The server knows nothing of the request.
-    private static final class NotSentException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        NotSentException(String message) {
-            super(message);
-        }
     }
 
     /// One request on its way.
@@ -259,6 +259,9 @@ final class Caller {
         }
 
         private void pause() throws CoordinationException {
+            if (closed.get()) {
+                throw failed("the component spores has stopped on this node");
+            }
             attempt = attempt.compareTo(left()) < 0 ? attempt.multipliedBy(2) : attempt;
             try {
                 Thread.sleep(PAUSE);

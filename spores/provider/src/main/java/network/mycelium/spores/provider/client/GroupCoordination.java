@@ -82,6 +82,7 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
 
     @Deactivate
     void close() throws Exception {
+        exact.close();
         offer.close();
     }
 
