@@ -36,6 +36,7 @@
     <module>component-manager/provider</module>
     <module>bundles/schemas</module>
     <module>bundles/tar</module>
+    <module>bundles/sandbox</module>
     <module>bundles/libp2p/api</module>
     <module>bundles/libp2p/core</module>
     <module>bundles/libp2p/provider</module>

@@ -17,6 +17,7 @@
     <dependency><groupId>org.osgi</groupId><artifactId>org.osgi.service.metatype.annotations</artifactId><scope>provided</scope></dependency>
     <!-- Embedded. -->
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>sandbox</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>run.endive</groupId><artifactId>compiler</artifactId><version>1.0.0</version></dependency>
     <!-- Assembles the sample, and the modules of the tests. -->

@@ -25,6 +25,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>sandbox</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>

@@ -11,10 +11,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import network.mycelium.capsules.runner.ProgramException;
-import network.mycelium.support.process.ChildJvm;
+import network.mycelium.support.sandbox.Sandbox;
+import network.mycelium.support.sandbox.SandboxedJvm;
 
 /// A compiler or a worker.
-final class ChildProcess extends ChildJvm {
+final class ChildProcess extends SandboxedJvm {
     private static final String ENGINE = "network.mycelium.capsules.wasm.engine.";
     private static final List<String> WORKER_OPTIONS = List.of(
             "--add-exports=java.base/jdk.internal.misc=ALL-UNNAMED",
@@ -29,31 +30,37 @@ final class ChildProcess extends ChildJvm {
             "-XX:CompileCommand=inline,jdk.internal.misc.Unsafe::getUnsafe",
             "-XX:CompileCommand=inline,run.endive.runtime.OpcodeImpl::*");
 
-    /// The CPU time that earlier results reported.
-    Duration reportedCpu = Duration.ZERO;
+    private Duration reportedCpu = Duration.ZERO;
 
     /// One request and its answer.
     interface Exchange<T> {
         T run(DataInputStream in, DataOutputStream out) throws IOException, ProgramException;
     }
 
-    private ChildProcess(String classPath, long heapBytes, List<String> options, List<String> arguments)
+    private ChildProcess(Sandbox sandbox, String classPath, Limits limits, List<String> options, List<String> arguments)
             throws IOException {
         super(
-                "Wasm",
-                heapBytes,
+                sandbox,
+                limits,
                 Stream.of(options, List.of("-cp", classPath, ENGINE + "ChildMain"), arguments)
                         .flatMap(List::stream)
                         .toList(),
                 Map.of());
     }
 
-    static ChildProcess compiler(String classPath, long heapBytes) throws IOException {
-        return new ChildProcess(classPath, heapBytes, List.of("-Xms32m", "-XX:TieredStopAtLevel=1"), List.of());
+    static ChildProcess compiler(Sandbox sandbox, String classPath, Limits limits) throws IOException {
+        return new ChildProcess(sandbox, classPath, limits, List.of("-Xms32m", "-XX:TieredStopAtLevel=1"), List.of());
     }
 
-    static ChildProcess worker(String classPath, long heapBytes, Path compiled) throws IOException {
-        return new ChildProcess(classPath, heapBytes, WORKER_OPTIONS, List.of(compiled.toString()));
+    static ChildProcess worker(Sandbox sandbox, String classPath, Limits limits, Path compiled) throws IOException {
+        return new ChildProcess(sandbox, classPath, limits, WORKER_OPTIONS, List.of(compiled.toString()));
+    }
+
+    /// The CPU time since the previous call, or the start; zero once the process has ended.
+    Duration takeCpuTime() {
+        Duration used = cpuTime().minus(reportedCpu);
+        reportedCpu = reportedCpu.plus(used);
+        return used.isNegative() ? Duration.ZERO : used;
     }
 
     /// Runs an exchange. After any exception the caller closes this process.

@@ -29,6 +29,8 @@ import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
 import network.mycelium.node.metrics.Histogram;
 import network.mycelium.node.metrics.Metrics;
+import network.mycelium.node.resources.Resources;
+import network.mycelium.support.sandbox.Sandbox;
 
 /// Compiled modules on disk, named by the hashes of the module and the engine. The least recently used ones are
 /// deleted first. Thread-safe.
@@ -39,6 +41,8 @@ final class ModuleCache implements AutoCloseable {
 
     private final Path directory;
     private final Engine engine;
+    private final Sandbox sandbox;
+    private final Resources resources;
     private final Disk disk;
     private final Histogram compilations;
     private final Set<Path> compiling = new HashSet<>();
@@ -53,7 +57,10 @@ final class ModuleCache implements AutoCloseable {
         void write(Path file, AtomicFiles.Content content) throws IOException;
     }
 
-    ModuleCache(Path directory, Engine engine, Disk disk, Metrics metrics) throws IOException {
+    ModuleCache(Path directory, Engine engine, Sandbox sandbox, Resources resources, Disk disk, Metrics metrics)
+            throws IOException {
+        this.sandbox = sandbox;
+        this.resources = resources;
         this.disk = disk;
         this.directory = Files.createDirectories(directory);
         this.engine = engine;
@@ -91,7 +98,9 @@ final class ModuleCache implements AutoCloseable {
     }
 
     /// The compiled form of a module. Concurrent calls for one module compile it once.
-    Path compiled(Path module) throws IOException, ProgramException, InterruptedException {
+    ///
+    /// @param jobBytes the memory limit of the job that waits for it
+    Path compiled(Path module, long jobBytes) throws IOException, ProgramException, InterruptedException {
         String hash = Sha256.of(module);
         Path file = directory.resolve(hash + "-" + engine.version() + SUFFIX);
         if (touch(file)) {
@@ -106,7 +115,9 @@ final class ModuleCache implements AutoCloseable {
         }
         try {
             if (!touch(file)) {
-                compile(module, hash, file);
+                try (var memory = new CompilerMemory(resources, size(module), jobBytes)) {
+                    compile(module, hash, file, memory);
+                }
                 evict(file);
             }
             return file;
@@ -127,21 +138,28 @@ final class ModuleCache implements AutoCloseable {
         }
     }
 
-    private void compile(Path module, String hash, Path file)
+    private void compile(Path module, String hash, Path file, CompilerMemory memory)
             throws IOException, ProgramException, InterruptedException {
         long start = System.nanoTime();
-        long heapBytes = Math.min((256L << 20) + 400 * size(module), 4L << 30);
-        ChildProcess compiler = ChildProcess.compiler(engine.classPath(), heapBytes);
+        ChildProcess compiler = ChildProcess.compiler(sandbox, engine.classPath(), memory.limits());
         compilers.add(compiler);
         try (compiler) {
             if (closed) {
                 throw new IOException("The component wasm is stopping.");
             }
-            compiler.exchange(COMPILE_TIMEOUT, (in, out) -> {
+            boolean fitted = compiler.exchange(COMPILE_TIMEOUT, (in, out) -> {
+                compiler.awaitConfinement(in);
                 send(module, hash, out);
-                return receive(file, in);
+                return receive(file, in, memory.limits().heapBytes());
             });
+            if (!fitted && memory.isFull()) {
+                throw new ProgramException(Frames.TOO_COMPLEX);
+            } else if (!fitted) {
+                throw memory.shortage();
+            }
             compilations.record(Duration.ofNanos(System.nanoTime() - start));
+        } catch (IOException e) {
+            throw compiler.exceededMemory() ? memory.shortage() : e;
         } catch (TimeoutException e) {
             throw new IOException("Compiling the module took over 25 minutes. Run the program with --image.", e);
         } finally {
@@ -163,15 +181,22 @@ final class ModuleCache implements AutoCloseable {
         }
     }
 
-    private Path receive(Path file, DataInputStream in) throws IOException, ProgramException {
-        if (in.readUnsignedByte() != Frames.READY) {
+    /// @return false if the compiler's heap was too small
+    private boolean receive(Path file, DataInputStream in, long heapBytes) throws IOException, ProgramException {
+        int frame = in.readUnsignedByte();
+        if (frame == Frames.OUT_OF_MEMORY) {
+            return false;
+        } else if (frame != Frames.READY) {
             throw new ProgramException(Frames.readText(in));
         }
         long size = in.readLong();
+        if (size < 0 || size > heapBytes) {
+            throw new IOException("The compiler announced " + size + " bytes, which its heap cannot hold.");
+        }
         // An operator may have deleted the cache to free the disk.
         Files.createDirectories(directory);
         disk.write(file, content -> FileTransfer.copy(in, content, size));
-        return file;
+        return true;
     }
 
     private void evict(Path kept) throws IOException {

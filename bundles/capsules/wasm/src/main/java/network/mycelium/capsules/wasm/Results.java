@@ -16,8 +16,8 @@ import network.mycelium.node.command.Sizes;
 final class Results {
     private Results() {}
 
-    static RunResult of(Ending ending, RunLimits limits, Duration elapsed) {
-        var usage = new RunUsage(Duration.ofNanos(ending.cpuNanos()), elapsed, ending.memoryBytes());
+    static RunResult of(Ending ending, RunLimits limits, Duration cpuTime, Duration elapsed) {
+        var usage = new RunUsage(cpuTime, elapsed, ending.memoryBytes());
         Limit limit = switch (ending.cause()) {
             case EXIT, TRAP -> null;
             case FUEL -> Limit.FUEL;
@@ -58,6 +58,11 @@ final class Results {
         String reason = "The inputs exceed the memory limit of " + Sizes.text(limits.memoryBytes()) + ".";
         var usage = new RunUsage(Duration.ZERO, Duration.ZERO, 0);
         return new RunResult(RunResult.LIMITED, Optional.of(Limit.MEMORY), reason, 0, usage, true);
+    }
+
+    /// The kernel killed the worker at the limit of its cgroup.
+    static RunResult outOfMemory(RunLimits limits, Duration elapsed) {
+        return of(new Ending(Cause.HOST_HEAP, 0, "", 0, 0), limits, Duration.ZERO, elapsed);
     }
 
     /// A killed worker reports neither fuel nor memory.

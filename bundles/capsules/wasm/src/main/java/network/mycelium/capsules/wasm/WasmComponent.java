@@ -32,6 +32,7 @@ import network.mycelium.node.metrics.Metrics;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.support.loop.LoopClock;
 import network.mycelium.support.process.ProcessPool;
+import network.mycelium.support.sandbox.Sandbox;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -47,6 +48,7 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
     static final String PID = "network.mycelium.wasm";
 
     private final Metrics metrics = new Metrics();
+    private final Sandbox sandbox = new Sandbox("Wasm");
     private final ModuleCache cache;
     private final WorkerPool pool;
     private final WasmRunner runner;
@@ -64,9 +66,9 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
 
     WasmComponent(Path directory, Engine engine, Resources resources, LoopClock clock, ModuleCache.Disk disk)
             throws IOException {
-        cache = new ModuleCache(directory.resolve("modules"), engine, disk, metrics);
+        cache = new ModuleCache(directory.resolve("modules"), engine, sandbox, resources, disk, metrics);
         BackupMarks.cache(directory);
-        pool = new WorkerPool(engine, resources, clock);
+        pool = new WorkerPool(engine, sandbox, resources, clock);
         runner = new WasmRunner(cache, pool, metrics);
         metrics.gauge(
                 "mycelium_wasm_busy_workers",
@@ -93,6 +95,7 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
     void close() {
         pool.close();
         cache.close();
+        sandbox.close();
     }
 
     @Override
@@ -122,7 +125,8 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
                 "wasm",
                 Command.named("status", "Show the Wasm workers and the compiled modules of this node")
                         .access(Access.READ_ONLY)
-                        .answers("{busyWorkers:integer, idleWorkers:integer, modules:integer, cacheBytes:integer}")
+                        .answers("{busyWorkers:integer, idleWorkers:integer, modules:integer, cacheBytes:integer, "
+                                + Sandbox.Status.FIELDS + "}")
                         .runs(_ -> status()),
                 Command.named("sample", "Write a sample module that counts words")
                         .details("The module counts the words in the files and directories that its arguments name,"
@@ -143,8 +147,10 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
         data.put("idleWorkers", workers.idle());
         data.put("modules", modules.size());
         data.put("cacheBytes", bytes);
+        Sandbox.Status confined = sandbox.status();
+        confined.addTo(data);
         String compiled = "Compiled modules: " + modules.size() + " (" + Sizes.text(bytes) + ")";
-        return new Shown("Workers: " + describe(workers) + "\n" + compiled, data);
+        return new Shown("Workers: " + describe(workers) + "\n" + compiled + "\n" + confined.text(), data);
     }
 
     private static String describe(ProcessPool.Counts workers) {

@@ -112,16 +112,18 @@ final class WasmRunner implements JobRunner {
                 task.write(out);
                 files.sendInputs(out);
                 out.flush();
-                return receive(in, files, standardOutput, standardError);
+                return receive(in, files, limits.outputBytes(), standardOutput, standardError);
             });
-            RunResult result = Results.of(ending, limits, Duration.ofNanos(System.nanoTime() - start));
-            worker.reportedCpu = worker.reportedCpu.plus(result.usage().cpuTime());
+            RunResult result = Results.of(ending, limits, worker.takeCpuTime(), since(start));
             reusable = result.reproducible();
             return result;
         } catch (TimeoutException _) {
-            Duration cpuTime = worker.cpuTime().minus(worker.reportedCpu);
-            Duration elapsed = Duration.ofNanos(System.nanoTime() - start);
-            return Results.timedOut(limits, cpuTime.isNegative() ? Duration.ZERO : cpuTime, elapsed);
+            return Results.timedOut(limits, worker.takeCpuTime(), since(start));
+        } catch (IOException e) {
+            if (worker.exceededMemory()) {
+                return Results.outOfMemory(limits, since(start));
+            }
+            throw e;
         } finally {
             if (reusable) {
                 pool.release(worker);
@@ -129,6 +131,10 @@ final class WasmRunner implements JobRunner {
                 pool.discard(worker);
             }
         }
+    }
+
+    private static Duration since(long startNanos) {
+        return Duration.ofNanos(System.nanoTime() - startNanos);
     }
 
     private static Task task(RunRequest request) throws ProgramException {
@@ -155,13 +161,17 @@ final class WasmRunner implements JobRunner {
                 limits.fileBytes());
     }
 
-    private static Ending receive(DataInputStream in, FileTransfer files, OutputStream output, OutputStream error)
+    private static Ending receive(
+            DataInputStream in, FileTransfer files, long room, OutputStream output, OutputStream error)
             throws IOException, ProgramException {
         for (int frame = in.readUnsignedByte(); frame != Frames.END; frame = in.readUnsignedByte()) {
             switch (frame) {
                 case Frames.STANDARD_OUTPUT, Frames.STANDARD_ERROR -> {
                     OutputStream stream = frame == Frames.STANDARD_OUTPUT ? output : error;
-                    stream.write(Frames.readBytes(in, Frames.MAX_PIECE));
+                    // The node does not rely on the worker to keep the limit.
+                    byte[] piece = Frames.readBytes(in, (int) Math.min(Frames.MAX_PIECE, room));
+                    room -= piece.length;
+                    stream.write(piece);
                     stream.flush();
                 }
                 case Frames.DIRECTORY, Frames.FILE -> files.receiveOutput(frame == Frames.DIRECTORY, in);
@@ -173,7 +183,10 @@ final class WasmRunner implements JobRunner {
     }
 
     private ChildProcess worker(RunRequest request) throws ProgramException, IOException, InterruptedException {
-        var key = new WorkerPool.Key(request.reuseKey(), request.limits().memoryBytes());
+        var key = new WorkerPool.Key(
+                request.reuseKey(),
+                request.limits().memoryBytes(),
+                request.limits().milliCpus());
         Optional<ChildProcess> warm = pool.takeIdle(key);
         if (warm.isPresent()) {
             return warm.get();
@@ -184,6 +197,8 @@ final class WasmRunner implements JobRunner {
             ChildProcess worker = startWorker(key, module, size);
             startFailure = Optional.empty();
             return worker;
+        } catch (CompilerMemory.ShortageException e) {
+            throw e;
         } catch (IOException e) {
             startFailure = Optional.of(String.valueOf(e.getMessage()));
             throw e;
@@ -193,7 +208,7 @@ final class WasmRunner implements JobRunner {
     /// The compiled module may be damaged or evicted, so a second attempt compiles it again.
     private ChildProcess startWorker(WorkerPool.Key key, Path module, long size)
             throws ProgramException, IOException, InterruptedException {
-        Path compiled = cache.compiled(module);
+        Path compiled = cache.compiled(module, key.memoryBytes());
         try {
             return awaitReady(pool.start(key, compiled, size));
         } catch (IOException first) {
@@ -201,7 +216,7 @@ final class WasmRunner implements JobRunner {
                 throw first;
             }
             Files.deleteIfExists(compiled);
-            return awaitReady(pool.start(key, cache.compiled(module), size));
+            return awaitReady(pool.start(key, cache.compiled(module, key.memoryBytes()), size));
         }
     }
 
@@ -209,10 +224,10 @@ final class WasmRunner implements JobRunner {
         starts.add();
         boolean ready = false;
         try {
-            ready = worker.exchange(START_TIMEOUT, (in, _) -> in.readUnsignedByte() == Frames.READY);
-            if (!ready) {
-                throw new IOException("The Wasm worker sent an unknown greeting.");
-            }
+            ready = worker.exchange(START_TIMEOUT, (in, _) -> {
+                worker.awaitConfinement(in);
+                return true;
+            });
             return worker;
         } catch (TimeoutException e) {
             throw new IOException("The Wasm worker did not start within 2 minutes.", e);

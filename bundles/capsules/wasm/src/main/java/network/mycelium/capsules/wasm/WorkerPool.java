@@ -10,6 +10,8 @@ import network.mycelium.node.resources.Resources;
 import network.mycelium.node.resources.ResourcesException;
 import network.mycelium.support.loop.LoopClock;
 import network.mycelium.support.process.ProcessPool;
+import network.mycelium.support.sandbox.Sandbox;
+import network.mycelium.support.sandbox.SandboxedJvm.Limits;
 
 /// The workers of this node. Thread-safe.
 final class WorkerPool extends ProcessPool<ChildProcess> {
@@ -18,15 +20,20 @@ final class WorkerPool extends ProcessPool<ChildProcess> {
 
     private static final long MAX_HEAP_BYTES = 64L << 30;
 
+    /// What a worker may use beside its heap: the JVM, the JIT compiler's work on large functions, and deep stacks.
+    private static final long NATIVE_BYTES = 256L << 20;
+
     private final Engine engine;
+    private final Sandbox sandbox;
     private final Resources resources;
 
-    /// What runs share with their worker. The memory limit decides its heap.
-    record Key(String reuseKey, long memoryBytes) {}
+    /// What runs share with their worker. The limits decide its heap and its cgroup.
+    record Key(String reuseKey, long memoryBytes, long milliCpus) {}
 
-    WorkerPool(Engine engine, Resources resources, LoopClock clock) {
+    WorkerPool(Engine engine, Sandbox sandbox, Resources resources, LoopClock clock) {
         super("wasm", clock);
         this.engine = engine;
+        this.sandbox = sandbox;
         this.resources = resources;
     }
 
@@ -37,7 +44,9 @@ final class WorkerPool extends ProcessPool<ChildProcess> {
         // The files are on the heap. So are the module's classes, its data and the functions that are interpreted.
         long files = Math.min(key.memoryBytes(), MAX_HEAP_BYTES);
         long heapBytes = files + files / 8 + (128L << 20) + 100 * moduleBytes;
-        ChildProcess process = ChildProcess.worker(engine.classPath(), heapBytes, compiled);
+        // Linear memory is outside the heap, but shares the job's limit with the files.
+        var limits = new Limits(heapBytes, heapBytes + NATIVE_BYTES, key.milliCpus());
+        ChildProcess process = ChildProcess.worker(sandbox, engine.classPath(), limits, compiled);
         return add(key, process, reserve(process));
     }
 

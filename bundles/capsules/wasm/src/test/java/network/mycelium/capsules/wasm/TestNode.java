@@ -35,7 +35,9 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
     final WasmComponent component;
     final AtomicInteger reservations = new AtomicInteger();
     final AtomicLong time = new AtomicLong();
+    final AtomicLong compilerBytes = new AtomicLong();
     final Path directory;
+    volatile long freeBytes = 8L << 30;
     volatile boolean full;
     volatile boolean diskFull;
 
@@ -110,7 +112,7 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
     }
 
     TestNode(Path directory) throws IOException {
-        this(directory, System.getProperty("java.class.path"));
+        this(directory, TestEngine.JAR);
     }
 
     TestNode(Path directory, String classPath) throws IOException {
@@ -171,7 +173,11 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
 
     @Override
     public Reservation reserve(String purpose, Map<Resource, Long> amounts) throws ResourcesException {
-        pids.add(Long.parseLong(purpose.replace("Wasm worker ", "")));
+        if (purpose.equals("Wasm compiler")) {
+            compilerBytes.set(amounts.get(Resource.MEMORY));
+        } else {
+            pids.add(Long.parseLong(purpose.replace("Wasm worker ", "")));
+        }
         if (full) {
             throw new ResourcesException(Resource.MEMORY, amounts.get(Resource.MEMORY), 0, "No memory is free.");
         }
@@ -188,7 +194,7 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
 
     @Override
     public Map<Resource, Usage> usage() {
-        return Map.of();
+        return Map.of(Resource.MEMORY, new Usage(full ? 0 : freeBytes, 0));
     }
 
     @Override

@@ -26,6 +26,8 @@ import network.mycelium.capsules.wasm.wire.Frames;
 import network.mycelium.capsules.wasm.wire.Task;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.node.metrics.Metrics;
+import network.mycelium.support.sandbox.Sandbox;
+import network.mycelium.support.sandbox.SandboxedJvm.Limits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -163,9 +165,14 @@ class WorkersTest {
     @Test
     void a_busy_worker_ends_when_its_pipe_closes() throws Exception {
         node.job(MODULE).run();
-        try (var worker = ChildProcess.worker(
-                System.getProperty("java.class.path"), 1 << 27, compiled().getFirst())) {
-            int frame = worker.exchange(Duration.ofMinutes(2), WorkersTest::startLoopAndHangUp);
+        var limits = new Limits(1 << 27, 1 << 29, 1000);
+        try (var sandbox = new Sandbox("Wasm");
+                var worker = ChildProcess.worker(
+                        sandbox, TestEngine.JAR, limits, compiled().getFirst())) {
+            int frame = worker.exchange(Duration.ofMinutes(2), (in, out) -> {
+                worker.awaitConfinement(in);
+                return startLoopAndHangUp(in, out);
+            });
             assertThat(frame).isEqualTo(Frames.STANDARD_OUTPUT);
             await().until(() -> !worker.isAlive());
         }
@@ -176,7 +183,6 @@ class WorkersTest {
             new Task(List.of("program", "loop"), List.of(), "", 1 << 20, Long.MAX_VALUE, 100, 100).write(out);
             out.writeByte(Frames.END);
             out.flush();
-            in.readByte();
             return in.readByte();
         }
     }
@@ -200,15 +206,16 @@ class WorkersTest {
 
     @Test
     void a_full_cache_drops_the_oldest_module(@TempDir Path directory) throws Exception {
-        var engine = new Engine(System.getProperty("java.class.path"), "test");
-        try (var cache = new ModuleCache(directory, engine, AtomicFiles::write, new Metrics())) {
+        var engine = new Engine(TestEngine.JAR, "test");
+        try (var sandbox = new Sandbox("Wasm");
+                var cache = new ModuleCache(directory, engine, sandbox, node, AtomicFiles::write, new Metrics())) {
             Path module = Files.write(directory.resolve("module.wasm"), MODULE);
             Path old = Files.write(directory.resolve("old.zip"), new byte[1 << 20]);
             cache.setMaxBytes(1 << 20);
-            Path compiled = cache.compiled(module);
+            Path compiled = cache.compiled(module, 1);
             assertThat(old).doesNotExist();
             Object inode = Files.getAttribute(compiled, "fileKey");
-            assertThat(Files.getAttribute(cache.compiled(module), "fileKey")).isEqualTo(inode);
+            assertThat(Files.getAttribute(cache.compiled(module, 1), "fileKey")).isEqualTo(inode);
         }
     }
 

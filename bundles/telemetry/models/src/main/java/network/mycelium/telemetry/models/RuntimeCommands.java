@@ -11,6 +11,7 @@ import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.ValueType;
 import network.mycelium.support.process.ProcessPool;
+import network.mycelium.support.sandbox.Sandbox;
 import network.mycelium.telemetry.models.runner.OnnxRunner;
 import network.mycelium.telemetry.models.runner.RuntimeRelease;
 import network.mycelium.telemetry.models.runner.RuntimeStore;
@@ -21,7 +22,8 @@ import org.osgi.service.component.annotations.Reference;
 /// The commands for ONNX Runtime and its workers.
 @Component
 public final class RuntimeCommands implements CommandGroup {
-    private static final String STATUS = "{runtime, stored:flag, content, busyWorkers:integer, idleWorkers:integer}";
+    private static final String STATUS =
+            "{runtime, stored:flag, content, busyWorkers:integer, idleWorkers:integer, " + Sandbox.Status.FIELDS + "}";
 
     private final RuntimeStore runtime;
     private final OnnxRunner runner;
@@ -76,13 +78,16 @@ public final class RuntimeCommands implements CommandGroup {
         data.put("content", release.content().toString());
         data.put("busyWorkers", workers.busy());
         data.put("idleWorkers", workers.idle());
+        Sandbox.Status sandbox = runner.sandbox();
+        sandbox.addTo(data);
         return new Shown(
-                "ONNX Runtime %s: %s\nWorkers: %d busy, %d idle"
+                "ONNX Runtime %s: %s\nWorkers: %d busy, %d idle\n%s"
                         .formatted(
                                 release.version(),
                                 stored ? "stored as " + release.content() : "not downloaded yet",
                                 workers.busy(),
-                                workers.idle()),
+                                workers.idle(),
+                                sandbox.text()),
                 data);
     }
 }

@@ -8,6 +8,7 @@ import network.mycelium.libp2p.core.wire.ProtoWriter;
 public final class OnnxFiles {
     public static final int FLOAT = 1;
     public static final int INT64 = 7;
+    public static final int STRING = 8;
     public static final int BOOL = 9;
 
     private OnnxFiles() {}
@@ -38,6 +39,19 @@ public final class OnnxFiles {
         ProtoWriter constant = node("Constant", "c")
                 .message(5, new ProtoWriter().text(1, "value").message(5, externalTensor(location)));
         return model(graph(node("If", "y", "x").message(5, subgraph("then_branch", graph(constant)))));
+    }
+
+    /// Converts texts to lower case, for which the runtime asks the C library for a locale.
+    public static byte[] lowerCase(String locale) {
+        return model(graph(node("StringNormalizer", "y", "x")
+                        .message(5, text("case_change_action", "LOWER"))
+                        .message(5, text("locale", locale)))
+                .message(11, value("x", STRING, -1))
+                .message(12, value("y", STRING, -1)));
+    }
+
+    private static ProtoWriter text(String attribute, String value) {
+        return new ProtoWriter().text(1, attribute).text(4, value).varint(20, 3);
     }
 
     /// Uses an operator that does not exist.

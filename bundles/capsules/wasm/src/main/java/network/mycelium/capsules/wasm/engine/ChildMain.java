@@ -6,17 +6,19 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.FileDescriptor;
-import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.mycelium.capsules.wasm.rewrite.InvalidModuleException;
 import network.mycelium.capsules.wasm.rewrite.ModuleRewriter;
 import network.mycelium.capsules.wasm.wire.Frames;
+import network.mycelium.files.Sha256;
+import network.mycelium.support.sandbox.Confinement;
+import org.objectweb.asm.Label;
 
 /// A child process: a compiler without arguments, or a worker for the compiled module that its argument names.
 ///
@@ -29,11 +31,11 @@ public final class ChildMain {
 
     private static final int BUFFER = 1 << 16;
 
+    private final Confinement confinement = Confinement.prepare();
     private final DataInputStream in =
-            new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in), BUFFER));
+            new DataInputStream(new BufferedInputStream(Confinement.standardInput(), BUFFER));
     private final DataOutputStream out =
             new DataOutputStream(new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER));
-    private long reportedCpuNanos;
 
     private interface Work {
         void run() throws IOException, InterruptedException;
@@ -55,7 +57,19 @@ public final class ChildMain {
         }
     }
 
+    private void confine() throws IOException {
+        // Endive and a program's random bytes use digests, and the first one reads the JDK's security settings.
+        Sha256.start();
+        // ASM's classes have an old format, whose verifier is a native library that the JVM loads at the first use.
+        var _ = new Label();
+        confinement.enter(out);
+    }
+
     private void compiler() throws IOException {
+        // Endive reads one of its classes as a resource. The JDK opens the jar again for that, and then keeps it open.
+        try (InputStream _ = ChildMain.class.getResourceAsStream("ChildMain.class")) {
+            confine();
+        }
         byte[] module = Frames.readBytes(in, ModuleRewriter.MAX_BYTES);
         start(() -> compile(module));
         in.readByte();
@@ -70,8 +84,11 @@ public final class ChildMain {
             out.flush();
         } catch (InvalidModuleException e) {
             refuse(e.getMessage());
-        } catch (OutOfMemoryError | StackOverflowError _) {
-            refuse("The module is too complex to compile. Run the program with --image.");
+        } catch (OutOfMemoryError _) {
+            out.writeByte(Frames.OUT_OF_MEMORY);
+            out.flush();
+        } catch (StackOverflowError _) {
+            refuse(Frames.TOO_COMPLEX);
         } catch (RuntimeException e) {
             // Endive's parser reports some faults with the JDK's exceptions.
             refuse("The module is not valid: " + summary(e) + ". Build or copy it again.");
@@ -81,8 +98,7 @@ public final class ChildMain {
     private void worker(Path archive) throws IOException {
         var module = new CompiledModule(archive);
         BlockingQueue<Execution> executions = new LinkedBlockingQueue<>();
-        out.writeByte(Frames.READY);
-        out.flush();
+        confine();
         start(() -> serve(executions));
         while (true) {
             executions.add(new Execution(module, in));
@@ -92,23 +108,13 @@ public final class ChildMain {
     private void serve(BlockingQueue<Execution> executions) throws IOException, InterruptedException {
         try {
             while (true) {
-                if (executions.take().run(out, this::cpuNanosSinceLastRun) > LARGE_RUN_BYTES) {
+                if (executions.take().run(out) > LARGE_RUN_BYTES) {
                     System.gc();
                 }
             }
         } catch (VerifyError | ClassFormatError e) {
             refuse("The engine cannot compile a function: " + summary(e) + ". Run the program with --image.");
         }
-    }
-
-    private long cpuNanosSinceLastRun() {
-        long before = reportedCpuNanos;
-        reportedCpuNanos = ProcessHandle.current()
-                .info()
-                .totalCpuDuration()
-                .map(Duration::toNanos)
-                .orElse(before);
-        return reportedCpuNanos - before;
     }
 
     private void refuse(String message) throws IOException {

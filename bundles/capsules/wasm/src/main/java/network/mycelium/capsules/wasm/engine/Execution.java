@@ -4,7 +4,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.function.LongSupplier;
 import network.mycelium.capsules.wasm.wasi.Fuel;
 import network.mycelium.capsules.wasm.wasi.MemoryFileSystem;
 import network.mycelium.capsules.wasm.wasi.Quota;
@@ -54,7 +53,7 @@ final class Execution {
     /// Runs the program, and sends its output, its files and its ending.
     ///
     /// @return the peak of its memory
-    long run(DataOutputStream node, LongSupplier cpuNanos) throws IOException {
+    long run(DataOutputStream node) throws IOException {
         fuel = new Fuel(Intrinsics.GLOBALS, fuelGlobal, task.fuel());
         Intrinsics.GLOBALS[fuelGlobal + 1] = Task.MAX_DEPTH;
         Cause cause = execute(node);
@@ -71,7 +70,7 @@ final class Execution {
             }
         }
         node.writeByte(Frames.END);
-        new Ending(cause, exitCode, trap, fuel.used(), memory.peak(), cpuNanos.getAsLong()).write(node);
+        new Ending(cause, exitCode, trap, fuel.used(), memory.peak()).write(node);
         node.flush();
         return memory.peak();
     }

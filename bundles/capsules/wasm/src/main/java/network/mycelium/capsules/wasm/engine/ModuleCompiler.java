@@ -2,6 +2,7 @@ package network.mycelium.capsules.wasm.engine;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
@@ -60,14 +61,21 @@ final class ModuleCompiler {
             zip.setLevel(Deflater.BEST_SPEED);
             for (Map.Entry<String, byte[]> compiled :
                     result.collector().classBytes().entrySet()) {
-                zip.putNextEntry(new ZipEntry(compiled.getKey().replace('/', '.')));
+                zip.putNextEntry(entry(compiled.getKey().replace('/', '.')));
                 zip.write(link(compiled.getValue()));
             }
             // The last entry, so that a truncated archive lacks it.
-            zip.putNextEntry(new ZipEntry(CompiledModule.MODULE));
+            zip.putNextEntry(entry(CompiledModule.MODULE));
             zip.write(ModuleRewriter.rewrite(module, result.interpretedFunctions()::contains));
         }
         return archive.toByteArray();
+    }
+
+    /// The current time would need the time zones, which the sandbox cannot read.
+    private static ZipEntry entry(String name) {
+        var entry = new ZipEntry(name);
+        entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+        return entry;
     }
 
     private static byte[] link(byte[] compiled) {

@@ -8,8 +8,7 @@ import java.io.IOException;
 ///
 /// @param exitCode for [Cause#EXIT]
 /// @param trap the engine's message for [Cause#TRAP]
-/// @param cpuNanos of the whole process since the end of its previous task
-public record Ending(Cause cause, int exitCode, String trap, long fuel, long memoryBytes, long cpuNanos) {
+public record Ending(Cause cause, int exitCode, String trap, long fuel, long memoryBytes) {
     /// Writes the ending.
     public void write(DataOutputStream out) throws IOException {
         Frames.writeText(out, cause.name());
@@ -17,7 +16,6 @@ public record Ending(Cause cause, int exitCode, String trap, long fuel, long mem
         Frames.writeText(out, trap);
         out.writeLong(fuel);
         out.writeLong(memoryBytes);
-        out.writeLong(cpuNanos);
     }
 
     /// Reads what [#write] wrote.
@@ -26,7 +24,6 @@ public record Ending(Cause cause, int exitCode, String trap, long fuel, long mem
                 Cause.valueOf(Frames.readText(in)),
                 in.readUnsignedByte(),
                 Frames.readText(in),
-                in.readLong(),
                 in.readLong(),
                 in.readLong());
     }

@@ -10,8 +10,10 @@ import java.util.List;
 /// The frames on the pipes of a child process. Each begins with one of these bytes. Both ends come from one bundle,
 /// so the format has no version.
 ///
-/// A compiler reads a module, and answers [#READY] and the compiled module, or [#REFUSED]. A worker begins with
-/// [#READY]. It then reads a [Task], the entries of `/in` and [#END], and answers with output, the entries of `/out`,
+/// Each process first reports its sandbox. A compiler then reads a module, and answers [#READY] and the compiled
+/// module, [#REFUSED] or [#OUT_OF_MEMORY].
+///
+/// A worker reads a [Task], the entries of `/in` and [#END], and answers with output, the entries of `/out`,
 /// [#END] and an [Ending]. It answers [#REFUSED] instead if the module cannot be instantiated.
 public final class Frames {
     /// Bytes of standard output follow.
@@ -24,10 +26,15 @@ public final class Frames {
     public static final int FILE = 4;
     /// No more entries follow.
     public static final int END = 5;
-    /// The process has compiled or loaded the module.
+    /// The size and the content of the compiled module follow.
     public static final int READY = 6;
     /// A message for the user follows.
     public static final int REFUSED = 7;
+    /// The compiler's heap is full.
+    public static final int OUT_OF_MEMORY = 8;
+
+    /// The message for a module that no node can compile.
+    public static final String TOO_COMPLEX = "The module is too complex to compile. Run the program with --image.";
 
     /// The size of a text or a piece of output, in bytes.
     public static final int MAX_PIECE = 1 << 20;

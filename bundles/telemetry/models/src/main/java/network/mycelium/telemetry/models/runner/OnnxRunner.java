@@ -20,6 +20,7 @@ import network.mycelium.node.metrics.Metrics;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.support.process.ProcessPool;
+import network.mycelium.support.sandbox.Sandbox;
 import network.mycelium.telemetry.models.runner.RuntimeStore.Search;
 
 /// Runs an ONNX file on the one JSON input of a task, and writes its outputs as JSON to the standard output.
@@ -173,6 +174,11 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
         return pool.counts();
     }
 
+    /// What this host applied to the latest worker.
+    public Sandbox.Status sandbox() {
+        return pool.sandbox.status();
+    }
+
     /// Why the latest attempt to start a worker failed.
     public Optional<String> startFailure() {
         return pool.startFailure();
@@ -182,5 +188,6 @@ public final class OnnxRunner implements JobRunner, AutoCloseable {
     @Override
     public void close() {
         pool.close();
+        pool.sandbox.close();
     }
 }

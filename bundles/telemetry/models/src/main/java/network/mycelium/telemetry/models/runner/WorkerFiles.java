@@ -1,6 +1,6 @@
 package network.mycelium.telemetry.models.runner;
 
-import java.io.File;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,14 +13,19 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
 import network.mycelium.files.BackupMarks;
+import network.mycelium.support.sandbox.Sandbox;
 
 /// The classes and native libraries that workers load. They are unpacked from the verified jar when the first worker
 /// starts, and deleted with the component. Thread-safe.
 public final class WorkerFiles implements AutoCloseable {
     private static final String NATIVE = "ai/onnxruntime/native/";
+    /// A sandboxed worker can load classes only from a jar that it has open.
+    private static final String CLASSES = "classes.jar";
 
     private final Path root;
     private final RuntimeStore store;
@@ -72,7 +77,7 @@ public final class WorkerFiles implements AutoCloseable {
                     // The runtime creates a temporary directory, which a killed worker leaves behind.
                     "-Djava.io.tmpdir=" + directory.resolve("tmp"),
                     "-cp",
-                    directory + File.separator);
+                    directory.resolve(CLASSES).toString());
         } finally {
             unpacking.unlock();
         }
@@ -89,20 +94,29 @@ public final class WorkerFiles implements AutoCloseable {
         try {
             store.copyTo(jar, search);
             delete(directory);
-            unpackRuntime(jar, directory);
+            Files.createDirectories(directory.resolve("tmp"));
+            try (var classes =
+                    new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(directory.resolve(CLASSES))))) {
+                classes.setLevel(Deflater.NO_COMPRESSION);
+                unpackRuntime(jar, directory, classes);
+                addOwnClasses(classes);
+            }
         } finally {
             Files.deleteIfExists(jar);
         }
-        for (String name : ownClasses) {
-            try (InputStream in = WorkerFiles.class.getResourceAsStream("/" + name)) {
-                write(in, directory.resolve(name));
-            }
-        }
-        Files.createDirectories(directory.resolve("tmp"));
         return directory;
     }
 
-    private void unpackRuntime(Path jar, Path directory) throws IOException {
+    private void addOwnClasses(ZipOutputStream classes) throws IOException {
+        for (String name : Stream.concat(ownClasses.stream(), Sandbox.childClasses().stream())
+                .toList()) {
+            try (InputStream in = WorkerFiles.class.getResourceAsStream("/" + name)) {
+                add(in, name, classes);
+            }
+        }
+    }
+
+    private void unpackRuntime(Path jar, Path directory, ZipOutputStream classes) throws IOException {
         try (var zip = new ZipFile(jar.toFile())) {
             if (zip.getEntry(NATIVE + platform + "/") == null) {
                 throw new IOException(
@@ -114,11 +128,20 @@ public final class WorkerFiles implements AutoCloseable {
                 boolean isLibrary = name.startsWith(NATIVE + platform + "/") && !name.contains(".dSYM");
                 if (!entry.isDirectory() && (isLibrary || name.endsWith(".class"))) {
                     try (InputStream in = zip.getInputStream(entry)) {
-                        write(in, directory.resolve(name));
+                        if (isLibrary) {
+                            write(in, directory.resolve(name));
+                        } else {
+                            add(in, name, classes);
+                        }
                     }
                 }
             }
         }
+    }
+
+    private static void add(InputStream in, String name, ZipOutputStream classes) throws IOException {
+        classes.putNextEntry(new ZipEntry(name));
+        in.transferTo(classes);
     }
 
     private static void write(InputStream in, Path file) throws IOException {

@@ -11,11 +11,14 @@ import network.mycelium.node.resources.Resources;
 import network.mycelium.node.resources.ResourcesException;
 import network.mycelium.support.loop.LoopClock;
 import network.mycelium.support.process.ProcessPool;
+import network.mycelium.support.sandbox.Sandbox;
 
 /// The workers of this node. An idle worker keeps its model loaded. Thread-safe.
 final class WorkerPool extends ProcessPool<WorkerProcess> {
     private static final Duration IDLE_TIME = Duration.ofMinutes(1);
     private static final int MAX_IDLE = 4;
+
+    final Sandbox sandbox = new Sandbox("ONNX");
 
     private final WorkerFiles files;
     private final Resources resources;
@@ -44,7 +47,7 @@ final class WorkerPool extends ProcessPool<WorkerProcess> {
     WorkerProcess start(Key key, RunLimits limits, long modelBytes, RuntimeStore.Search search)
             throws IOException, InterruptedException {
         try {
-            var process = new WorkerProcess(files.options(search), limits);
+            var process = new WorkerProcess(sandbox, files.options(search), limits);
             awaitStart(add(key, process, reserve(process, modelBytes)));
             startFailure = Optional.empty();
             return process;

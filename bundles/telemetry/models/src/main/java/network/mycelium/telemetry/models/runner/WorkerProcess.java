@@ -1,7 +1,9 @@
 package network.mycelium.telemetry.models.runner;
 
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -10,23 +12,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import network.mycelium.capsules.runner.RunLimits;
-import network.mycelium.support.process.ChildJvm;
+import network.mycelium.support.sandbox.Sandbox;
+import network.mycelium.support.sandbox.SandboxedJvm;
 import network.mycelium.telemetry.models.worker.WorkerProtocol;
 
 /// The node's side of one worker. After any exception the caller closes it.
-final class WorkerProcess extends ChildJvm {
+final class WorkerProcess extends SandboxedJvm {
     /// The memory of a worker before it loads a model.
     static final long OVERHEAD_BYTES = 96L << 20;
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final long MAX_HEAP_BYTES = 8L << 30;
     private static final List<String> OPTIONS = List.of(
-            "--enable-native-access=ALL-UNNAMED",
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-ShrinkHeapInSteps",
-            "-Xms16m",
-            "-Xmn8m");
+            "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-XX:-ShrinkHeapInSteps", "-Xms16m", "-Xmn8m");
 
     /// The CPU time that earlier results reported.
     Duration reportedCpu = Duration.ZERO;
@@ -44,10 +42,13 @@ final class WorkerProcess extends ChildJvm {
     record OutputTooLarge() implements Response {}
 
     /// @param files see [WorkerFiles#options]
-    WorkerProcess(List<String> files, RunLimits limits) throws IOException {
+    WorkerProcess(Sandbox sandbox, List<String> files, RunLimits limits) throws IOException {
         super(
-                "ONNX",
-                Math.min(limits.memoryBytes(), MAX_HEAP_BYTES) + OVERHEAD_BYTES,
+                sandbox,
+                new Limits(
+                        Math.min(limits.memoryBytes(), MAX_HEAP_BYTES) + OVERHEAD_BYTES,
+                        Math.min(limits.memoryBytes(), Long.MAX_VALUE - OVERHEAD_BYTES) + OVERHEAD_BYTES,
+                        limits.milliCpus()),
                 Stream.of(OPTIONS, files, mainArguments(limits))
                         .flatMap(List::stream)
                         .toList(),
@@ -67,9 +68,10 @@ final class WorkerProcess extends ChildJvm {
     /// Waits until it has loaded the runtime.
     void awaitStart() throws IOException, InterruptedException {
         try {
-            if (call(START_TIMEOUT, (in, _) -> in.readUnsignedByte()) != WorkerProtocol.OK) {
-                throw new IOException("The ONNX worker sent an unknown greeting.");
-            }
+            call(START_TIMEOUT, (in, _) -> {
+                awaitConfinement(in);
+                return null;
+            });
         } catch (ExecutionException e) {
             throw explain(e);
         } catch (TimeoutException e) {
@@ -80,8 +82,7 @@ final class WorkerProcess extends ChildJvm {
     Response load(Path model, Duration timeout)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
         return call(timeout, (in, out) -> {
-            out.writeUTF(model.toAbsolutePath().toString());
-            out.flush();
+            send(model, out);
             int status = in.readUnsignedByte();
             return status == WorkerProtocol.OK
                     ? new Loaded(
@@ -93,12 +94,20 @@ final class WorkerProcess extends ChildJvm {
     Response run(Path input, long outputBytes, Duration timeout)
             throws IOException, ExecutionException, InterruptedException, TimeoutException {
         return call(timeout, (in, out) -> {
-            out.writeUTF(input.toAbsolutePath().toString());
             out.writeLong(outputBytes);
-            out.flush();
+            send(input, out);
             int status = in.readUnsignedByte();
             return status == WorkerProtocol.OK ? output(in, outputBytes) : failure(status, in);
         });
+    }
+
+    private static void send(Path file, DataOutputStream out) throws IOException {
+        long size = Files.size(file);
+        out.writeLong(size);
+        if (Files.copy(file, out) != size) {
+            throw new IOException(file + " changed while it was read.");
+        }
+        out.flush();
     }
 
     private static Output output(DataInputStream in, long limit) throws IOException {

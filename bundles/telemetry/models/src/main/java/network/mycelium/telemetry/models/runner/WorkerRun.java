@@ -87,12 +87,12 @@ final class WorkerRun implements AutoCloseable {
             throw exceeded(Limit.TIME, text, "Raise --timeout, or split the input.");
         } catch (ExecutionException e) {
             OptionalInt exit = worker.exitCode();
-            if (exit.isEmpty() || STOPPED.contains(exit.getAsInt()) || pool.isClosed()) {
-                throw worker.explain(e);
-            }
-            if (exit.getAsInt() == WorkerProtocol.MEMORY_EXIT) {
+            if (exit.equals(OptionalInt.of(WorkerProtocol.MEMORY_EXIT)) || worker.exceededMemory()) {
                 String text = Sizes.text(limits.memoryBytes());
                 throw exceeded(Limit.MEMORY, text, "Raise --memory, or split the input.");
+            }
+            if (exit.isEmpty() || STOPPED.contains(exit.getAsInt()) || pool.isClosed()) {
+                throw worker.explain(e);
             }
             String reason = "The model crashed its worker. " + worker.explain(e).getMessage();
             throw new FailedException(result(RunResult.TRAPPED, Optional.empty(), reason, 0));

@@ -1,11 +1,11 @@
 package network.mycelium.telemetry.models.worker;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Ends a busy worker that exceeds its memory limit, or whose node has died. The JVM limits only its heap, and native
@@ -14,14 +14,21 @@ final class Watchdog implements Runnable {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final long INTERVAL_MILLIS = 20;
 
-    private final Optional<ProcessHandle> node = ProcessHandle.current().parent();
-    private final long baseline = residentBytes();
+    /// Stays open, because the sandbox forbids opening it again. Null on other systems than Linux.
+    private final RandomAccessFile status;
+
+    private final byte[] buffer = new byte[1 << 14];
+    private final long node;
+    private final long baseline;
     private final long limit;
     private final AtomicLong peak = new AtomicLong();
     private boolean busy;
 
     /// @param limit the bytes that the process may use beyond those that it uses now
-    Watchdog(long limit) {
+    Watchdog(long limit) throws IOException {
+        status = Files.exists(STATUS) ? new RandomAccessFile(STATUS.toFile(), "r") : null;
+        node = parent();
+        baseline = residentBytes();
         this.limit = limit;
     }
 
@@ -48,7 +55,7 @@ final class Watchdog implements Runnable {
                 if (peak() > limit) {
                     Runtime.getRuntime().halt(WorkerProtocol.MEMORY_EXIT);
                 }
-                if (!ProcessHandle.current().parent().equals(node)) {
+                if (parent() != node) {
                     Runtime.getRuntime().halt(1);
                 }
                 Thread.sleep(INTERVAL_MILLIS);
@@ -64,16 +71,27 @@ final class Watchdog implements Runnable {
         }
     }
 
+    private long parent() {
+        return status == null
+                ? ProcessHandle.current().parent().map(ProcessHandle::pid).orElse(0L)
+                : field("\nPPid:");
+    }
+
     /// Zero on other systems than Linux.
-    private static long residentBytes() {
+    private long residentBytes() {
+        return status == null ? 0 : field("\nVmRSS:") << 10;
+    }
+
+    private synchronized long field(String name) {
         try {
-            String status = Files.exists(STATUS) ? Files.readString(STATUS, StandardCharsets.ISO_8859_1) : "";
-            int at = status.indexOf("VmRSS:");
+            status.seek(0);
+            String text = new String(buffer, 0, status.read(buffer), StandardCharsets.ISO_8859_1);
+            int at = text.indexOf(name);
             if (at < 0) {
                 return 0;
             }
-            String kibibytes = status.substring(at + "VmRSS:".length(), status.indexOf("kB", at));
-            return Long.parseLong(kibibytes.strip()) << 10;
+            String value = text.substring(at + name.length(), text.indexOf('\n', at + 1));
+            return Long.parseLong(value.replace("kB", "").strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

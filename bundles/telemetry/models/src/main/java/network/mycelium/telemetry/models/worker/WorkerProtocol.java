@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The messages on the pipes of a worker. Each response starts with a status byte.
+/// The messages on the pipes of a worker. It reports its sandbox once it has loaded the runtime, and can then open no
+/// file. Each response starts with a status byte.
 ///
 /// | request | response after [#OK] |
 /// |---|---|
-/// | none; the worker has loaded the runtime | nothing |
-/// | the path of the model, once | two lists, which describe its inputs and outputs, and the peak memory |
-/// | the path of an input, and the output limit | the peak memory, and the length and bytes of the JSON |
+/// | the size and bytes of the model, once | two lists, which describe its inputs and outputs, and the peak memory |
+/// | the output limit, and the size and bytes of an input | the peak memory, and the size and bytes of the JSON |
 public final class WorkerProtocol {
     /// The request succeeded.
     public static final int OK = 1;
@@ -27,6 +27,9 @@ public final class WorkerProtocol {
     public static final int MEMORY_EXIT = 3;
 
     private static final int MAX_TEXT = 900;
+    private static final int MAX_LIST_BYTES = 4 << 20;
+    /// What a text takes on the node's heap beside its characters.
+    private static final int ENTRY_BYTES = 48;
 
     private WorkerProtocol() {}
 
@@ -44,8 +47,13 @@ public final class WorkerProtocol {
     /// Reads a list of texts.
     public static List<String> readList(DataInputStream in) throws IOException {
         List<String> texts = new ArrayList<>();
+        long room = MAX_LIST_BYTES;
         for (int left = in.readInt(); left > 0; left--) {
             texts.add(in.readUTF());
+            room -= ENTRY_BYTES + texts.getLast().length();
+            if (room < 0) {
+                throw new IOException("The worker's list of inputs or outputs exceeds 4 MiB.");
+            }
         }
         return texts;
     }

@@ -39,6 +39,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real workers, with the runtime from the class path.
@@ -146,6 +148,22 @@ class OnnxRunnerTest {
         assertThat(run(OnnxFiles.scale(2), "[NaN,3e38]").output()).isEqualTo("{\"y\":[[\"NaN\",\"Infinity\"]]}");
         assertThat(workers()).hasSize(1).isEqualTo(worker);
         assertThat(runner.workers()).isEqualTo(new ProcessPool.Counts(0, 1));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_worker_is_confined() throws Exception {
+        assertStillRuns();
+        Path status = Path.of("/proc/" + workers().getFirst().pid(), "status");
+        assertThat(Files.readAllLines(status)).contains("Seccomp:\t2", "NoNewPrivs:\t1", "CapEff:\t0000000000000000");
+        assertThat(runner.sandbox().applied()).contains("system call filter");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_confined_worker_still_has_its_locale() throws Exception {
+        Run run = run(OnnxFiles.lowerCase("C.UTF-8"), "[\"Oak\"]");
+        assertThat(run.output()).as(run.result().reason()).isEqualTo("{\"y\":[\"oak\"]}");
     }
 
     @Test
@@ -270,7 +288,7 @@ class OnnxRunnerTest {
     @Test
     void damaged_files_of_the_runtime_are_reported_and_replaced() throws Exception {
         runner.prepare();
-        Files.writeString(directory.resolve("workers/runtime/ai/onnxruntime/OrtEnvironment.class"), "damaged");
+        Files.writeString(directory.resolve("workers/runtime/classes.jar"), "damaged");
         assertThatThrownBy(runner::prepare).hasMessageContaining("ended unexpectedly");
         assertThat(runner.startFailure()).isPresent();
         assertStillRuns();
