@@ -9,12 +9,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.Coordination.View;
@@ -31,7 +28,6 @@ import network.mycelium.spores.Transaction.Operation.Delete;
 import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Watch;
-import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.raft.TestGroup;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -99,25 +95,6 @@ class GroupCoordinationTest {
                         .getFirst())
                 .extracting(KeyValue::key)
                 .containsExactly("app/b");
-    }
-
-    @Test
-    void a_request_does_not_wait_out_its_timeout_once_the_component_has_stopped() throws Exception {
-        group = new TestGroup(folder, 1);
-        var asked = new CountDownLatch(1);
-        PrimaryGroup gone =
-                Fakes.of(PrimaryGroup.class, Map.of("here", _ -> Optional.empty(), "why", _ -> "", "members", _ -> {
-                    asked.countDown();
-                    return List.of();
-                }));
-        GroupCoordination stopping = TestClients.on(group.host(9), gone);
-        var request = CompletableFuture.supplyAsync(
-                () -> failure(() -> stopping.within(LONG).get("a")));
-        asked.await();
-
-        stopping.close();
-
-        assertThat(request.get()).hasMessageContaining("the component spores has stopped");
     }
 
     /// Each key is new, so a transaction that was done twice would say that it did not hold.

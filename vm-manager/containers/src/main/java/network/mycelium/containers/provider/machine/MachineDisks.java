@@ -2,8 +2,10 @@ package network.mycelium.containers.provider.machine;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,10 +20,13 @@ import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.SparseFiles;
 import network.mycelium.files.SteadyFile;
+import network.mycelium.support.deadline.ProgressDeadline;
 
 /// The VM disks on this node. A VM has at most one primary disk here: the one that it runs from, or its standby's copy.
 /// Without an operator's order, only incomplete disks and ancestors of the primary disk are deleted. Thread-safe.
 final class MachineDisks {
+    private static final Duration POLL = Duration.ofMillis(100);
+
     private static final Pattern DISK = Pattern.compile("[0-9a-f]{%d}(\\.\\d+)?".formatted(StoredDisk.IMAGE_HASH));
     /// Names the directory of the primary disk, or is empty. Format 2 had no such file.
     private static final String PRIMARY = "primary";
@@ -241,6 +246,23 @@ final class MachineDisks {
             throw inUse(disk);
         }
         return () -> unlock(disk);
+    }
+
+    /// Returns when nothing uses a disk, or at the deadline.
+    void awaitUnused(StoredDisk disk, ProgressDeadline deadline) throws InterruptedIOException {
+        try {
+            boolean hasTime = true;
+            while (hasTime && isOpen(disk)) {
+                hasTime = deadline.sleep(POLL);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the wait for disk %s was interrupted".formatted(disk.id()));
+        }
+    }
+
+    private synchronized boolean isOpen(StoredDisk disk) {
+        return open.contains(disk.folder());
     }
 
     private synchronized void unlock(StoredDisk disk) {

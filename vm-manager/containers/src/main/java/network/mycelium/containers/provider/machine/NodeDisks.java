@@ -31,6 +31,7 @@ import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.ram.GuestDisk;
+import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -38,6 +39,8 @@ import org.osgi.service.component.annotations.Reference;
 /// Attaches, exports and deletes the VM disks of this node. Thread-safe.
 @Component(service = NodeDisks.class)
 public final class NodeDisks {
+    private static final Duration STOPPING = Duration.ofSeconds(20);
+
     private static final Logger LOG = System.getLogger(NodeDisks.class.getName());
 
     private final Engine engine;
@@ -182,6 +185,7 @@ public final class NodeDisks {
         String name = parts.length == 2 ? parts[1] : "";
         String machine = machine(deployment);
         StoredDisk disk = find(machine, id);
+        awaitStop(deployment, disk);
         try (Unpacked image = unpack(image(deployment, id))) {
             Path base = boot(image).disk();
             Optional<NodeDevices> devices =
@@ -218,6 +222,19 @@ public final class NodeDisks {
         }
     }
 
+    private boolean isDeployed(String deployment) {
+        String key = MachineEngine.key(deployment);
+        return director.directives().stream()
+                .anyMatch(directive -> directive.key().equals(key));
+    }
+
+    /// A guest takes some seconds to shut down after `undeploy`.
+    private void awaitStop(String deployment, StoredDisk disk) throws IOException {
+        if (!isDeployed(deployment)) {
+            store().awaitUnused(disk, ProgressDeadline.loadAdjusted(STOPPING));
+        }
+    }
+
     /// Deletes a disk, unless a deployed VM depends on it.
     public void delete(String deployment, String id) throws IOException {
         String machine = machine(deployment);
@@ -226,11 +243,10 @@ public final class NodeDisks {
         boolean isCurrent = store().primary(machine).filter(disk::equals).isPresent()
                 && ownership.states().bindings(key).stream()
                         .anyMatch(binding -> binding.owner().equals(engine.node()));
-        if (isCurrent
-                && director.directives().stream()
-                        .anyMatch(directive -> directive.key().equals(key))) {
+        if (isCurrent && isDeployed(deployment)) {
             throw new IOException("it is the current disk of %s; undeploy or reset the VM first".formatted(deployment));
         }
+        awaitStop(deployment, disk);
         store().delete(disk);
         if (isCurrent) {
             ownership.states().discard(key);

@@ -2,6 +2,7 @@ package network.mycelium.containers.provider.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -10,17 +11,20 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.containers.machines.disk.Disk;
 import network.mycelium.containers.machines.disk.DiskCopy;
 import network.mycelium.containers.provider.machine.DiskHosts.Host;
 import network.mycelium.containers.provider.machine.DiskOwnership.Claim;
+import network.mycelium.support.deadline.ProgressDeadline;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -184,6 +188,24 @@ class MachineDisksTest {
         oak.stop();
         oak.disks.delete(oak.stored);
         assertThat(oak.disks.machines()).isEmpty();
+    }
+
+    @Test
+    void a_deletion_can_wait_until_the_vm_has_released_its_disk() throws Exception {
+        runOnOak();
+        Closeable running = oak.disks.lock(oak.stored);
+        var deletion = new FutureTask<>(() -> {
+            oak.disks.awaitUnused(oak.stored, ProgressDeadline.after(Duration.ofMinutes(5)));
+            oak.disks.delete(oak.stored);
+            return oak.disks.machines();
+        });
+        Thread waiting = Thread.ofPlatform().start(deletion);
+        await().until(() -> waiting.getState() == Thread.State.TIMED_WAITING);
+
+        oak.stop();
+        running.close();
+
+        assertThat(deletion.get()).isEmpty();
     }
 
     private void formatTwo(Host host, String suffix, String value, Map<String, String> markers) throws IOException {

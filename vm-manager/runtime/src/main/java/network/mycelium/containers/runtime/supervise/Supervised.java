@@ -47,7 +47,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
         }
     }
 
-    /// The supervisor writes a line when its stage is ready, and goes on when it reads one.
+    /// The supervisor writes a line when its stage is ready, and continues when it reads one.
     private static Process superviseStaged(Machine machine, ContainerPaths place, ContainerSpec spec)
             throws IOException {
         Process process = machine.supervisor("run", place.state(), ContainerPaths.layers(spec))
