@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks the two tables of rights in docs/security.md against a node that runs every component with a protocol. A
-/// member of each access level sends a harmless request by each protocol.
+/// guest and a member of each access level send a harmless request by each protocol.
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("consensus")
@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CertificateRightsIT {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final int JOB_LOOKUP = 3;
+    private static final int JOB_RESUME = 5;
     private static final List<Access> CERTIFICATES =
             List.of(Access.RESTRICTED, Access.READ_ONLY, Access.LIMITED, Access.STANDARD);
 
@@ -73,7 +74,7 @@ class CertificateRightsIT {
                     "/mycelium/ipfs/names/1.0.0 exchange IPNS records; read and change mutable files",
                     ask(new byte[0], "standard access")),
             entry("/mycelium/ipfs/providers/1.0.0 find and announce blocks", tell()),
-            entry("/ipfs/bitswap/1.2.0 hand over own blocks; only standard members are sent any", tell()),
+            entry("/ipfs/bitswap/1.2.0 hand over own blocks; only standard members are sent all", tell()),
             entry(
                     "/mycelium/tcp/1 connect to a service",
                     ask(new ProtoWriter()
@@ -84,11 +85,17 @@ class CertificateRightsIT {
             entry("/mycelium/federation/member/1 follow a bridge; open streams to other networks", ask(new byte[0])),
             entry("/mycelium/federation/move/1 forward the ticket of a node that moves here", ask(new byte[0])),
             entry("/mycelium/packets/1 send packets to a VM", tell()),
-            entry("/mycelium/market/1 offer, request and broker capacity", ask(new byte[0])),
-            entry("/mycelium/market-query/1 read offers, rounds and grants", ask(new byte[0])),
+            entry("/mycelium/market/1 offer and request capacity; broker, except for guests", ask(new byte[0])),
+            entry(
+                    "/mycelium/market-query/1 read the offers and the queue",
+                    ask(new ProtoWriter().varint(1, 1).toBytes(), "a guest")),
+            entry("/mycelium/market-query/1 read rounds and grants", ask(new byte[0], "a guest")),
             entry("/mycelium/packet/1 send and relay signed packets", tell()),
             entry(
-                    "/mycelium/job/1 run a task; read and store cached results",
+                    "/mycelium/job/1 run a task",
+                    ask(new ProtoWriter().varint(1, JOB_RESUME).toBytes())),
+            entry(
+                    "/mycelium/job/1 read and store cached results",
                     ask(new ProtoWriter().varint(1, JOB_LOOKUP).toBytes())),
             entry("/mycelium/capsules/1 list and download capsules", ask(new byte[0])),
             entry("/mycelium/series/1 read and replicate time series", ask(new byte[0], "Only members")),
@@ -123,6 +130,7 @@ class CertificateRightsIT {
     static Path temp;
 
     private final Map<Access, HostileMember> members = new EnumMap<>(Access.class);
+    private HostileMember guest;
     private TestNetwork network;
     private NodeProcess founder;
     private PeerId server;
@@ -187,6 +195,9 @@ class CertificateRightsIT {
                     access.text());
             await().atMost(SOON).until(() -> member.hears(server));
         }
+        guest = new HostileMember(temp.resolve("guest"));
+        guest.join(founder.send("network", "invite", "--guest").ok().out().strip(), "guest");
+        await().atMost(SOON).until(() -> guest.hears(server));
         for (String name : List.of("second", "third")) {
             try (var validator = new HostileMember(temp.resolve(name))) {
                 validator.join(founder.send("network", "invite").ok().out().strip(), name);
@@ -218,6 +229,7 @@ class CertificateRightsIT {
     @AfterAll
     void stop() throws Exception {
         members.values().forEach(HostileMember::close);
+        guest.close();
         network.close();
     }
 
@@ -259,10 +271,10 @@ class CertificateRightsIT {
     }
 
     /// What the node prints when a member runs a command there.
-    private String run(Access certificate, String command) throws IOException {
+    private String run(HostileMember member, String command) throws IOException {
         var words = new ProtoWriter();
         List.of(command.split(" ")).forEach(word -> words.text(1, word));
-        try (Stream stream = members.get(certificate).open(server, "/mycelium/shell/1.0.0")) {
+        try (Stream stream = member.open(server, "/mycelium/shell/1.0.0")) {
             stream.timeout(SOON);
             Delimited.write(stream, words.toBytes());
             return new String(stream.input().readAllBytes(), ISO_8859_1);
@@ -271,10 +283,13 @@ class CertificateRightsIT {
 
     private void assertRequires(SoftAssertions softly, String command, Access least) throws IOException {
         String refusal = "%s requires %s.".formatted(command.replace(' ', ':'), least.text());
+        softly.assertThat(run(guest, command + " --help"))
+                .as("%s by a guest", command)
+                .contains(refusal);
         for (Access certificate : CERTIFICATES) {
             // On another node a standard member has limited access.
             boolean allowed = least.compareTo(certificate) <= 0 && least.compareTo(Access.LIMITED) <= 0;
-            String output = run(certificate, command + " --help");
+            String output = run(members.get(certificate), command + " --help");
             softly.assertThat(output)
                     .as("%s by a %s member", command, certificate.text())
                     .contains(allowed ? "Usage:" : refusal);
@@ -302,6 +317,9 @@ class CertificateRightsIT {
                     .isTrue();
             for (String protocol : probe.isEmpty() ? List.<String>of() : code(row.getFirst())) {
                 probed.add(name);
+                softly.assertThat(isServed(guest, offered.get(protocol), probe.get()))
+                        .as("%s (%s) by a guest", protocol, row.get(1))
+                        .isEqualTo(least == Access.RESTRICTED || row.get(4).equals("yes"));
                 for (Access certificate : CERTIFICATES) {
                     softly.assertThat(isServed(members.get(certificate), offered.get(protocol), probe.get()))
                             .as("%s (%s) by a %s member", protocol, row.get(1), certificate.text())

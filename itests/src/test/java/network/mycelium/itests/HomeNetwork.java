@@ -135,4 +135,24 @@ final class HomeNetwork implements AutoCloseable {
             lab.close();
         }
     }
+
+    /// Runs a line of a page in a shell on a host.
+    int run(String name, String command, List<String> output) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(host(name).prefix());
+        words.addAll(List.of("bash", "-c", command));
+        var builder = new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectInput(Path.of("/dev/null").toFile());
+        Map<String, String> environment = builder.environment();
+        environment.put("PATH", Core.dist() + ":" + environment.get("PATH"));
+        environment.put("HOME", temp.toString());
+        environment.put("MYCELIUM_HOME", node(name).home.toString());
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.keySet().removeIf(key -> key.matches("(?i)JAVA_TOOL_OPTIONS|\\w+_proxy"));
+        Process process = builder.start();
+        try (var lines = process.inputReader()) {
+            lines.lines().forEach(output::add);
+        }
+        return process.waitFor();
+    }
 }

@@ -19,7 +19,7 @@ final class PageReader {
     private static final Duration LOOK = Duration.ofMillis(200);
     /// What may be asked again until it says what is shown.
     private static final Pattern LOOKS = Pattern.compile(
-            ".*\\b(status|map|list|info|members|p2p reach|p2p nat|directives|outcomes|nodes|charter|peers|roles|health|why|answer|greet|services|history|log|curl|stat|managers|proposals|disks|fallen|votes|refused|decisions|policies|bft validators|spore seed$)\\b.*");
+            ".*\\b(status|runners|offers|map|list|info|members|p2p reach|p2p nat|directives|outcomes|nodes|charter|peers|roles|health|why|answer|greet|services|history|log|curl|stat|managers|proposals|disks|fallen|votes|refused|decisions|policies|bft validators|spore seed$)\\b.*");
     private static final Map<String, Pattern> PRINTED = new LinkedHashMap<>();
 
     static {

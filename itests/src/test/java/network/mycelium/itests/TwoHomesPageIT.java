@@ -3,9 +3,7 @@ package network.mycelium.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,31 +43,11 @@ class TwoHomesPageIT {
                                         .send("container", "import", image, "nginx", "--yes")
                                         .ok();
                             }
-                            return run(homes, block.machine(), command, output);
+                            return homes.run(block.machine(), command, output);
                         }))
                         .isEmpty();
             }
             assertThat(homes.node("oak").metric("mycelium_relay_bytes_total")).isPositive();
         }
-    }
-
-    private int run(HomeNetwork homes, String name, String command, List<String> output)
-            throws IOException, InterruptedException {
-        List<String> words = new ArrayList<>(homes.host(name).prefix());
-        words.addAll(List.of("bash", "-c", command));
-        var builder = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectInput(Path.of("/dev/null").toFile());
-        Map<String, String> environment = builder.environment();
-        environment.put("PATH", Core.dist() + ":" + environment.get("PATH"));
-        environment.put("HOME", temp.toString());
-        environment.put("MYCELIUM_HOME", homes.node(name).home.toString());
-        environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.keySet().removeIf(key -> key.matches("(?i)JAVA_TOOL_OPTIONS|\\w+_proxy"));
-        Process process = builder.start();
-        try (var lines = process.inputReader()) {
-            lines.lines().forEach(output::add);
-        }
-        return process.waitFor();
     }
 }

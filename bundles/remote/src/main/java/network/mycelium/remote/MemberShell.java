@@ -7,6 +7,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -25,6 +26,7 @@ import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CallerSlots;
 import network.mycelium.shell.RemoteShell;
 import network.mycelium.shell.Shell;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -45,6 +47,7 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration MAX_RUN = Duration.ofMinutes(10);
 
+    private final Path home;
     private final Host host;
     private final NetworkIdentity identity;
     private final Presence presence;
@@ -55,15 +58,17 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
 
     @Activate
     public MemberShell(
+            BundleContext context,
             @Reference Host host,
             @Reference NetworkIdentity identity,
             @Reference Presence presence,
             @Reference Shell shell) {
-        this(host, identity, presence, shell, MAX_RUN);
+        this(Path.of(context.getProperty("mycelium.home")), host, identity, presence, shell, MAX_RUN);
     }
 
     /// @param limit of a command's time
-    MemberShell(Host host, NetworkIdentity identity, Presence presence, Shell shell, Duration limit) {
+    MemberShell(Path home, Host host, NetworkIdentity identity, Presence presence, Shell shell, Duration limit) {
+        this.home = home;
         this.limit = limit;
         this.host = host;
         this.identity = identity;
@@ -120,6 +125,11 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
         List<String> words = ShellMessages.words(Delimited.read(stream.input(), MAX_COMMAND));
         Shell.User user = user(stream.peer());
         OutputStream error = new Pieces(stream, ShellMessages.ERROR);
+        if (RemoteAccess.isRefused(home)) {
+            say(error, RemoteAccess.REFUSAL);
+            Delimited.write(stream, ShellMessages.exit(1));
+            return;
+        }
         Optional<CallerSlots.Slot> slot = slots.take(stream.peer().toString(), user.access() == Access.FULL);
         int exit = 1;
         if (slot.isPresent()) {
@@ -180,7 +190,11 @@ public final class MemberShell implements RemoteShell, ProtocolHandler {
         // To take part in the network is not to run the others' nodes: that is for operators.
         Access access =
                 member.access() == Access.STANDARD && !peer.equals(host.id()) ? Access.LIMITED : member.access();
-        return new Shell.User(member.name(), peer.toString(), access, Shell.Origin.MEMBER);
+        return new Shell.User(
+                member.name(),
+                peer.toString(),
+                peer.equals(host.id()) ? access : RemoteAccess.limit(home, access),
+                Shell.Origin.MEMBER);
     }
 
     /// Sends what is written in pieces of the answer.

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.OwnerPolicy;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
@@ -46,6 +47,7 @@ public final class NetworkOrders implements Orders {
     private static final int MAX_TRIES = 2;
     private static final Duration MAX_RUN = Duration.ofMinutes(10);
 
+    private final Path home;
     private final Host host;
     private final NetworkIdentity identity;
     private final Statements statements;
@@ -68,7 +70,8 @@ public final class NetworkOrders implements Orders {
         this.identity = identity;
         this.statements = statements;
         this.shell = shell;
-        this.outcomes = new Outcomes(Path.of(context.getProperty("mycelium.home"), "state", "network", "orders"));
+        this.home = Path.of(context.getProperty("mycelium.home"));
+        this.outcomes = new Outcomes(home.resolve("state/network/orders"));
     }
 
     @Activate
@@ -114,13 +117,19 @@ public final class NetworkOrders implements Orders {
 
     private void carryOut(Order order) throws IOException {
         LOG.log(Level.INFO, "order {0}: {1}", order.id(), Secrets.hide(order.command()));
+        if (RemoteAccess.isRefused(home)) {
+            LOG.log(Level.WARNING, "order {0} is refused by {1}", order.id(), OwnerPolicy.FILE);
+            outcomes.put(order.id(), new Outcome(Instant.now(), 1, RemoteAccess.REFUSAL));
+            return;
+        }
         if (outcomes.begin(order.id()) > MAX_TRIES) {
             outcomes.put(order.id(), new Outcome(Instant.now(), 1, "The node stopped during each attempt to run it."));
             return;
         }
         var out = new ByteArrayOutputStream();
         String signers = order.signers().stream().map(PeerId::toString).collect(Collectors.joining(", "));
-        var user = new Shell.User("order " + order.id(), signers, Access.FULL, Shell.Origin.ORDER);
+        var user = new Shell.User(
+                "order " + order.id(), signers, RemoteAccess.limit(home, Access.FULL), Shell.Origin.ORDER);
         Shell.Call call = shell.begin(order.command(), InputStream.nullInputStream(), out, out, user);
         running = call;
         if (loop.isClosed()) {

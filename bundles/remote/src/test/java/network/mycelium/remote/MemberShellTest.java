@@ -9,6 +9,7 @@ import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,6 +32,7 @@ import network.mycelium.shell.Shell;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MemberShellTest {
@@ -42,12 +44,16 @@ class MemberShellTest {
 
     private MemberShell serving(Duration limit) {
         return new MemberShell(
+                home,
                 Fakes.of(Host.class, Map.of("id", a -> SELF, "handle", a -> (AutoCloseable) () -> {})),
                 Fakes.of(NetworkIdentity.class, Map.of("member", a -> member((PeerId) a.getFirst()))),
                 Fakes.of(Presence.class, Map.of()),
                 shell,
                 limit);
     }
+
+    @TempDir
+    Path home;
 
     private static Optional<Member> member(PeerId peer) {
         Access access = peer.equals(OPERATOR) ? Access.FULL : Access.STANDARD;

@@ -29,6 +29,14 @@ public interface ContentSharing {
     /// @param bytesPerSecond limits the upload to all peers together; 0 for no limit
     ExternalExchange exchange(Host host, ContentRouting routing, BiPredicate<PeerId, Cid> visible, long bytesPerSecond);
 
+    /// Lets the network's guests download some blocks from this node, until the result is closed. Guests get no others.
+    ///
+    /// @param visible whether a guest may have a block; must not block
+    /// @since 1.7
+    default AutoCloseable showToGuests(BiPredicate<PeerId, Cid> visible) {
+        throw new UnsupportedOperationException("This provider sends guests no content.");
+    }
+
     /// The network's newest record of an IPNS name, as this node stores it. It may have expired.
     Optional<NameRecord> nameRecord(PeerId name);
 

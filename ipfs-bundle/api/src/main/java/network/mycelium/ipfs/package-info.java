@@ -1,6 +1,6 @@
 /// Content-addressed files that a network stores and that IPFS tools understand.
 @Export
-@Version("1.6.0")
+@Version("1.7.0")
 package network.mycelium.ipfs;
 
 import org.osgi.annotation.bundle.Export;

@@ -27,6 +27,19 @@ public record Member(
         boolean revoked,
         List<PeerId> formerKeys) {
 
+    /// The role that makes a certificate with restricted access a guest's. Operators cannot define a role of this name.
+    ///
+    /// @since 3.13
+    public static final String GUEST_ROLE = "mycelium:guest";
+
+    /// Whether it is a member that nobody trusts. A guest has restricted access, so every guard that does not ask this
+    /// refuses it. It may also trade capacity, run and submit Wasm jobs, and read public content.
+    ///
+    /// @since 3.13
+    public boolean isGuest() {
+        return access == Access.RESTRICTED && roles.contains(GUEST_ROLE);
+    }
+
     /// Its peer ids, the present one first.
     public Stream<PeerId> keys() {
         return Stream.concat(Stream.of(peer), formerKeys.stream());

@@ -207,6 +207,16 @@ public interface NetworkIdentity {
         }
     }
 
+    /// Whether a peer is a [guest][Member#isGuest] in good standing, by its present key.
+    ///
+    /// @since 3.13
+    default boolean isGuest(PeerId peer) {
+        return member(peer)
+                .filter(member ->
+                        member.isGuest() && !member.revoked() && member.peer().equals(peer))
+                .isPresent();
+    }
+
     /// The member that somebody names by its name or peer id; none that was revoked.
     ///
     /// @throws IllegalArgumentException if there is none, or several

@@ -32,9 +32,10 @@ public interface SealedStatements {
             labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         }
 
-        /// Never one whose membership was taken back.
+        /// Never a revoked member or a guest.
         public boolean admit(Member member) {
             return !member.revoked()
+                    && !member.isGuest()
                     && (member.access() == Access.FULL
                             || member.access().compareTo(least) >= 0
                                     && (roles.isEmpty() || roles.stream().anyMatch(member.roles()::contains))

@@ -17,6 +17,7 @@ import network.mycelium.component.Roles.Role;
 import network.mycelium.component.Roles.Rule;
 import network.mycelium.component.director.member.NetworkRoles;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Member;
 import network.mycelium.node.command.Access;
@@ -38,6 +39,15 @@ record LocalRoles(List<Role> defined, Set<String> entitled) {
                                         .filter(rule -> meets(rule, uptime, resources, member.access()))
                                         .isPresent()))
                         .orElse(Set.of()));
+    }
+
+    /// The same without the roles that require a component which the owner does not permit.
+    LocalRoles within(PolicyReport policy) {
+        Set<String> permitted = new TreeSet<>(entitled);
+        mine().stream()
+                .filter(role -> !specs(role).stream().allMatch(spec -> policy.permits(spec.component())))
+                .forEach(role -> permitted.remove(role.name()));
+        return new LocalRoles(defined, permitted);
     }
 
     /// Whether a node takes a role by itself.

@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.DirectedComponents;
 import network.mycelium.component.Directive;
@@ -36,6 +35,7 @@ import network.mycelium.component.director.member.NetworkRoles;
 import network.mycelium.component.director.member.NetworkView;
 import network.mycelium.component.director.member.ObservedState;
 import network.mycelium.component.director.member.Placement;
+import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.component.director.publish.DirectivePublisher;
 import network.mycelium.component.director.report.DirectionNews;
 import network.mycelium.component.director.report.ReconcileProgress;
@@ -47,6 +47,7 @@ import network.mycelium.component.fence.Fencing;
 import network.mycelium.component.state.DrainParticipant.Remaining;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.OwnerPolicy;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Host;
@@ -161,7 +162,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         var trials = new RolloutStateFile(state.resolve("rollouts"));
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
-        this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger, grants);
+        var policy = new PolicyReport(OwnerPolicy.read(state.getParent()));
+        this.reports = new ReportPublisher(presence, resources, instances, rollouts, ledger, grants, policy);
     }
 
     @Activate
@@ -187,11 +189,10 @@ public final class NetworkDirector implements Director, ReconcileProgress {
     private DirectorLoop.Result look(boolean rested) {
         loader.takeFailures(this::failed);
         Map<String, Member> members = observed.members();
-        List<LiveMember> heard = observed.heard();
+        List<LiveMember> heard =
+                reports.policy.addTo(observed.heard(), host.id().toString());
         phase.look(Duration.ofNanos(System.nanoTime() - startedNanos), heard, members.values());
-        Set<String> peers = members.values().stream()
-                .map(member -> member.peer().toString())
-                .collect(Collectors.toSet());
+        Set<String> peers = ObservedState.peers(members.values());
         long now = ObservedState.nowMillis();
         if (rested) {
             // Presence reports a member as soon as it is overdue, so all were heard until a moment ago.
@@ -205,7 +206,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         DesiredState.Directives components = all.ofComponents();
         directedComponents.follow(desired.policies());
         Duration uptime = Duration.ofMillis(System.currentTimeMillis() - booted);
-        LocalRoles own = LocalRoles.of(roles, identity.member(host.id()), uptime, resources);
+        LocalRoles own = LocalRoles.of(roles, identity.member(host.id()), uptime, resources)
+                .within(reports.policy);
         fenced.adopt(all.given().stream()
                 .filter(one -> one.once() == Directive.Once.FENCED)
                 .map(Directive::key));
@@ -266,9 +268,8 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Override
     public Map<String, Integer> replicas(Directive directive) {
-        List<String> holders = ledger.view().effective(directive).once() == Directive.Once.FENCED
-                ? Placement.holders(directive.key(), living)
-                : List.<String>of();
+        boolean isFenced = ledger.view().effective(directive).once() == Directive.Once.FENCED;
+        List<String> holders = isFenced ? Placement.holders(directive.key(), living) : List.of();
         return holders.isEmpty()
                 ? instances
                         .placed(directive)

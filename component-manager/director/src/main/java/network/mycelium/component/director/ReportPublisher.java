@@ -15,6 +15,7 @@ import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.HostPlatform;
 import network.mycelium.component.director.member.Machine;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.component.director.rollout.Rollouts;
 import network.mycelium.component.director.state.NodeLedger;
 import network.mycelium.identity.Presence;
@@ -29,6 +30,7 @@ final class ReportPublisher {
     private final Rollouts rollouts;
     private final NodeLedger ledger;
     private final Grants grants;
+    final PolicyReport policy;
     private final Machine machine = new Machine();
     private final HostPlatform platform = new HostPlatform();
     private byte[] last = {};
@@ -39,7 +41,9 @@ final class ReportPublisher {
             InstanceDirection instances,
             Rollouts rollouts,
             NodeLedger ledger,
-            Grants grants) {
+            Grants grants,
+            PolicyReport policy) {
+        this.policy = policy;
         this.grants = grants;
         this.presence = presence;
         this.resources = resources;
@@ -69,7 +73,7 @@ final class ReportPublisher {
         Set<String> listed = ledger.ownership().listed();
         byte[] report = new NodeState(running, maintained, taken, untaken, resources)
                 .withListed(listed)
-                .with(platform.addTo(status == null ? Map.of() : status.report()))
+                .with(policy.addTo(platform.addTo(status == null ? Map.of() : status.report())))
                 .with(machine.offer(config.instance_memory_percent(), config.instance_devices())
                         .withGrants(GrantSelector.reported(grants.provided(), directives)))
                 .withLedger(ledger.digest())

@@ -57,7 +57,7 @@ final class SpareNodes {
     /// Members that run the component come first, so a new member displaces none that has data.
     private static List<String> chosen(String component, Collection<LiveMember> living) {
         Map<String, LiveMember> able = living.stream()
-                .filter(one -> LiveMember.takesPart(one.member()) && !one.maintained())
+                .filter(one -> one.accepts(component) && !one.maintained())
                 .collect(Collectors.toMap(LiveMember::peer, one -> one));
         return Rendezvous.order(component, able.keySet()).stream()
                 .sorted(Comparator.comparing(peer -> !able.get(peer).runs(component)))

@@ -123,7 +123,10 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 journal,
                 events,
                 millis(ManagerConfig::ready_timeout_millis));
-        this.changes = new Changes(new Planner(index, store, installed), runner, journal, runtimes, events);
+        var veto = new OwnerVeto(state.getParent(), index);
+        var planner = new Planner(new PermittedIndex(index, veto), store, installed);
+        this.changes = new Changes(planner, runner, journal, runtimes, events);
+        changes.policies().follow(veto);
         this.bundled = new BundledComponents(index, changes);
         store.retain("components", List.copyOf(changes.set().bundles().keySet()));
         bundled.upgradeAtBoot(installed, fetcher, Files.exists(state.resolve("network/genesis")));
@@ -131,6 +134,7 @@ public final class ComponentManagerProvider implements ComponentManager, Directe
                 context, changes, runner, fetcher, installed, readiness, System::currentTimeMillis);
         this.directed = new Directed(context, configurations, changes, installed, fetcher, store);
         directed.holdBack();
+        directed.leaveOut(veto);
         store.retain("components", List.copyOf(changes.set().bundles().keySet()));
         restore(runner);
         care.booted(ProgressDeadline.loadAdjusted(Duration.ofMillis(config.ready_timeout_millis())));

@@ -29,6 +29,7 @@ import network.mycelium.component.provider.settings.DescribedSettings;
 import network.mycelium.component.provider.settings.HeldTerms;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
+import network.mycelium.identity.OwnerPolicy;
 import network.mycelium.repository.BundleStore;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -66,7 +67,8 @@ final class Directed implements DirectedComponents, AutoCloseable {
                 configurations,
                 state.resolve("directed"),
                 bundle -> InstalledBundles.digest(bundle).isPresent(),
-                this::isLoaded);
+                this::isLoaded,
+                () -> OwnerPolicy.read(state.getParent()).isPresent());
     }
 
     private boolean isLoaded(String component) {
@@ -85,8 +87,15 @@ final class Directed implements DirectedComponents, AutoCloseable {
                 .filter(one -> one.once() && !one.isOfInstance())
                 .forEach(one -> installed.halted().put(one.component(), "it must run once, and waits for its fence"));
         if (terms.isLost()) {
-            leaveOut(record -> !record.quarantined() && record.wishes().isEmpty());
+            leaveOut(record -> !record.quarantined() && record.wishes().isEmpty(), "they may need a fence first");
         }
+    }
+
+    /// What was loaded before the owner's policy forbade it does not start again.
+    void leaveOut(OwnerVeto veto) {
+        leaveOut(
+                record -> veto.objection(record.name(), record.bundles()).isPresent(),
+                "the owner's policy forbids them");
     }
 
     /// This node left the network that directed it.
@@ -98,7 +107,7 @@ final class Directed implements DirectedComponents, AutoCloseable {
         }
     }
 
-    private void leaveOut(Predicate<ComponentRecord> which) {
+    private void leaveOut(Predicate<ComponentRecord> which, String why) {
         NodeSet set = changes.set();
         Map<String, ComponentRecord> staying = new TreeMap<>(set.components());
         if (!staying.values().removeIf(which)) {
@@ -109,10 +118,10 @@ final class Directed implements DirectedComponents, AutoCloseable {
             changes.replace(set.next(staying, set.bundles()));
             Set<String> left = new TreeSet<>(set.components().keySet());
             left.removeAll(staying.keySet());
-            LOG.log(Level.INFO, "not started, as they may need a fence first: {0}", String.join(", ", left));
+            LOG.log(Level.INFO, "not started, as {0}: {1}", why, String.join(", ", left));
         } catch (ComponentException e) {
-            // To start it all the same could be the second of it.
-            throw new IllegalStateException("Singletons cannot be excluded from the start: " + e.getMessage(), e);
+            // Starting them all the same could run a singleton twice, or override the owner.
+            throw new IllegalStateException("Components cannot be excluded from the start: " + e.getMessage(), e);
         } finally {
             changes.lock().unlock();
         }

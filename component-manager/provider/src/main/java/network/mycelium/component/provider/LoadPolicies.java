@@ -15,6 +15,12 @@ import network.mycelium.repository.BundleRef;
 final class LoadPolicies {
     private final List<LoadPolicy> policies = new CopyOnWriteArrayList<>();
 
+    private volatile Optional<OwnerVeto> veto = Optional.empty();
+
+    void follow(OwnerVeto owner) {
+        veto = Optional.of(owner);
+    }
+
     void add(LoadPolicy policy) {
         policies.add(policy);
     }
@@ -29,15 +35,23 @@ final class LoadPolicies {
             return;
         }
         String component = draft.plan().component() + " " + draft.plan().version();
+        if (draft.plan().change().kind() != Change.Kind.UNLOAD) {
+            List<String> digests =
+                    draft.install().stream().map(BundleRef::sha256).toList();
+            refuse(component, veto.flatMap(owner -> owner.objection(draft.plan().component(), digests)));
+        }
         for (BundleRef bundle : draft.install()) {
             var candidate = new Candidate(component, bundle.id(), bundle.publisher());
             for (LoadPolicy policy : policies) {
-                Optional<String> objection = objection(policy, candidate);
-                if (objection.isPresent()) {
-                    throw new ComponentException(
-                            Kind.REFUSED, "%s may not be loaded: %s.".formatted(component, objection.get()));
-                }
+                refuse(component, objection(policy, candidate));
             }
+        }
+    }
+
+    private static void refuse(String component, Optional<String> objection) throws ComponentException {
+        if (objection.isPresent()) {
+            throw new ComponentException(
+                    Kind.REFUSED, "%s may not be loaded: %s.".formatted(component, objection.get()));
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.Connection;
@@ -47,6 +48,7 @@ public final class Exchange implements AutoCloseable {
     private volatile Consumer<Cid> reads = cid -> {};
     private volatile Predicate<PeerId> readers = peer -> true;
     private volatile Predicate<PeerId> senders = peer -> true;
+    private volatile Function<PeerId, Predicate<Cid>> views = _ -> _ -> true;
     private final ControlLoop loop = ControlLoop.adaptive("bitswap", BUSY, this::tick);
     private long lookedAround = System.nanoTime();
     private volatile boolean running;
@@ -64,7 +66,14 @@ public final class Exchange implements AutoCloseable {
         this.store = store;
         this.downloads = new Downloads(host, routing, store, partners, loop::wake);
         this.uploads = new Uploads(
-                host, store, policy, partners, cid -> reads.accept(cid), peer -> readers.test(peer), loop::wake);
+                host,
+                store,
+                policy,
+                partners,
+                cid -> reads.accept(cid),
+                peer -> readers.test(peer),
+                peer -> views.apply(peer),
+                loop::wake);
     }
 
     /// Begins to serve others, and to ask them.
@@ -163,6 +172,11 @@ public final class Exchange implements AutoCloseable {
     public void restrictTo(Predicate<PeerId> mayRead, Predicate<PeerId> maySend) {
         readers = mayRead;
         senders = maySend;
+    }
+
+    /// Limits which blocks each reader gets from now on. The others are reported as absent.
+    public void restrictBlocks(Function<PeerId, Predicate<Cid>> visible) {
+        views = visible;
     }
 
     /// Those with whom blocks were exchanged lately, or who wait for some.

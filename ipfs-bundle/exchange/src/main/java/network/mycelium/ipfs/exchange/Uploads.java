@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.core.bitswap.DecisionEngine;
@@ -34,6 +35,7 @@ final class Uploads implements AutoCloseable {
     private final PeerSenders peerSenders;
     private final Consumer<Cid> reads;
     private final Predicate<PeerId> readers;
+    private final Function<PeerId, Predicate<Cid>> views;
     private final Runnable wake;
     private final BufferBudget room;
     /// Guarded by this.
@@ -43,6 +45,7 @@ final class Uploads implements AutoCloseable {
 
     /// @param reads told of each block that a peer gets
     /// @param readers the peers that may get blocks
+    /// @param views the blocks that a reader may get
     /// @param wake called when [#tick()] is needed again
     Uploads(
             Host host,
@@ -51,7 +54,9 @@ final class Uploads implements AutoCloseable {
             Partners partners,
             Consumer<Cid> reads,
             Predicate<PeerId> readers,
+            Function<PeerId, Predicate<Cid>> views,
             Runnable wake) {
+        this.views = views;
         this.readers = readers;
         this.store = store;
         this.policy = policy;
@@ -71,9 +76,10 @@ final class Uploads implements AutoCloseable {
         synchronized (this) {
             unknown = engine.received(peer, wants, full);
         }
+        Predicate<Cid> visible = visibleTo(peer);
         // The disk is asked outside the lock; what comes meanwhile the engine is told by arrived().
         List<OptionalInt> sizes = unknown.stream()
-                .map(cid -> policy.allows(peer, cid) ? store.size(cid) : OptionalInt.empty())
+                .map(cid -> visible.test(cid) ? store.size(cid) : OptionalInt.empty())
                 .toList();
         synchronized (this) {
             for (int i = 0; i < sizes.size(); i++) {
@@ -86,6 +92,10 @@ final class Uploads implements AutoCloseable {
             }
         }
         serve();
+    }
+
+    private Predicate<Cid> visibleTo(PeerId peer) {
+        return views.apply(peer).and(block -> policy.allows(peer, block));
     }
 
     void arrived(Block block) {
@@ -130,14 +140,15 @@ final class Uploads implements AutoCloseable {
             if (!readers.test(peer)) {
                 throw new IOException("it may not read content any more");
             }
+            Predicate<Cid> visible = visibleTo(peer);
             List<Payload> blocks = new ArrayList<>();
             List<Presence> presences = new ArrayList<>();
             for (Presence presence : answer.presences()) {
-                presences.add(new Presence(presence.cid(), presence.here() && policy.allows(peer, presence.cid())));
+                presences.add(new Presence(presence.cid(), presence.here() && visible.test(presence.cid())));
             }
             for (Want want : answer.blocks()) {
                 store.get(want.cid())
-                        .filter(_ -> policy.allows(peer, want.cid()))
+                        .filter(_ -> visible.test(want.cid()))
                         .ifPresentOrElse(
                                 block -> blocks.add(Payload.of(block)),
                                 () -> presences.add(new Presence(want.cid(), false)));

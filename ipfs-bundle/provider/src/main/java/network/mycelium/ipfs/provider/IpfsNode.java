@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.ipfs.ContentHolder;
@@ -27,6 +28,7 @@ import network.mycelium.ipfs.exchange.Exchange;
 import network.mycelium.ipfs.store.BlockStore;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.resources.Resource;
@@ -63,6 +65,7 @@ public final class IpfsNode implements ContentStore {
     private final Duration patience;
     private final Optional<String> quotaProblem;
     private final List<Consumer<Cid>> listeners = new CopyOnWriteArrayList<>();
+    private final List<BiPredicate<PeerId, Cid>> guestViews = new CopyOnWriteArrayList<>();
     private volatile NameResolver keys = NameResolver.NONE;
     private volatile NameResolver domains = NameResolver.NONE;
 
@@ -85,7 +88,11 @@ public final class IpfsNode implements ContentStore {
                         free(resources),
                         () -> usualQuota(context.getBundle().getSymbolicName(), admin, resources)),
                 fetchTimeout(config));
-        exchange.restrictTo(new PeerAccess(identity, Access.STANDARD), new PeerAccess(identity, Access.LIMITED));
+        var readers = new PeerAccess(identity, Access.STANDARD);
+        exchange.restrictTo(
+                readers.or(identity::isGuest), new PeerAccess(identity, Access.LIMITED).or(identity::isGuest));
+        exchange.restrictBlocks(peer ->
+                readers.test(peer) ? _ -> true : block -> guestViews.stream().anyMatch(view -> view.test(peer, block)));
     }
 
     public IpfsNode(Host host, ContentRouting routing, Stores stores, Quota quota, Duration patience) {
@@ -145,6 +152,12 @@ public final class IpfsNode implements ContentStore {
     AutoCloseable listen(Consumer<Cid> listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
+    }
+
+    /// See [network.mycelium.ipfs.ContentSharing#showToGuests].
+    public AutoCloseable showToGuests(BiPredicate<PeerId, Cid> visible) {
+        guestViews.add(visible);
+        return () -> guestViews.remove(visible);
     }
 
     /// Why the setting of the quota is not followed; empty if it is.

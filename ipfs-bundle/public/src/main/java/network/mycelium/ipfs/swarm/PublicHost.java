@@ -49,6 +49,7 @@ final class PublicHost {
     private final DhtHandler handler;
     private final NameCache names;
     private final ExternalExchange exchange;
+    private final AutoCloseable guests;
     private final AutoNatClient autoNat = new AutoNatClient(new SecureRandom());
     private final ControlLoop joining = ControlLoop.adaptive("ipfs-public refresh", RETRY.first(), this::refresh);
     private final ControlLoop probing = ControlLoop.adaptive("ipfs-public autonat", RETRY.first(), this::probe);
@@ -89,6 +90,7 @@ final class PublicHost {
         this.names = new NameCache(
                 (name, timeout) -> client.getName(name, timeout).map(record -> sharing.verify(name, record)),
                 InstantSource.system());
+        this.guests = sharing.showToGuests((_, cid) -> published.contains(cid));
         this.exchange = sharing.exchange(host, client, (_, cid) -> published.contains(cid), settings.uploadRate());
     }
 
@@ -262,6 +264,11 @@ final class PublicHost {
         }
         for (ControlLoop loop : loops) {
             loop.join();
+        }
+        try {
+            guests.close();
+        } catch (Exception e) {
+            throw new IOException("The published content stays registered for guests: " + e.getMessage(), e);
         }
     }
 }

@@ -16,6 +16,7 @@ import network.mycelium.component.director.instance.Revisions;
 import network.mycelium.component.director.member.HostPlatform;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NodeState;
+import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -266,6 +267,12 @@ public final class NetworkReports implements CommandGroup {
         if (!Architectures.requiring(directive.selector(), List.of())
                 .selects(roles, member.labels(), directive.selector().least())) {
             return Optional.empty();
+        }
+        if (member.isGuest()) {
+            return Optional.of("a guest loads nothing that is directed");
+        }
+        if (!PolicyReport.permits(node.status(), directive.component())) {
+            return Optional.of(PolicyReport.refusal(directive.component()));
         }
         if (!LiveMember.takesPart(member)) {
             return Optional.of("a member with %s access loads nothing that is directed"

@@ -18,6 +18,7 @@ import network.mycelium.component.Ordinals;
 import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
+import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.component.director.state.StateView;
 
 /// Why a directive places something on some members and not on others.
@@ -118,9 +119,15 @@ public final class Explanation {
 
     /// Why a member is not among the places of a directive.
     static String why(Directive directive, LiveMember one, InstancePlacement instances) {
+        if (one.member().isGuest()) {
+            return "is a guest";
+        }
         if (!LiveMember.takesPart(one.member())) {
             return "has %s access, and standard is needed"
                     .formatted(one.member().access().name().toLowerCase(java.util.Locale.ROOT));
+        }
+        if (!one.accepts(directive.component())) {
+            return PolicyReport.refusal(directive.component());
         }
         if (!GrantSelector.selects(directive, one.state().offer())) {
             return "does not provide the grant %s to its signer"

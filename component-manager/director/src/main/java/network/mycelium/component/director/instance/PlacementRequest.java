@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
-import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.state.Binding;
 import network.mycelium.component.director.state.Pin;
 import network.mycelium.component.state.StateBinding.Start;
@@ -131,7 +130,7 @@ final class PlacementRequest {
     private boolean take(Site site) {
         boolean fits = site != null
                 && !sites.contains(site)
-                && LiveMember.takesPart(site.member.member())
+                && site.member.accepts(directive.component())
                 && site.placed.fits(directive.needs());
         if (fits) {
             begin(site);

@@ -30,9 +30,14 @@ public record LiveMember(
         return member.access().compareTo(Access.STANDARD) >= 0;
     }
 
+    /// Whether it takes part, and its owner lets the network direct a component to it.
+    public boolean accepts(String component) {
+        return takesPart(member) && PolicyReport.permits(state.status(), component);
+    }
+
     /// Whether a directive's selector selects it, and it takes part at all.
     public boolean isSelected(Directive directive) {
-        return takesPart(member)
+        return accepts(directive.component())
                 && GrantSelector.selects(directive, state.offer())
                 && hasArchitecture(directive)
                 && plain(directive.selector()).selects(roles, member.labels(), state.resources());

@@ -64,11 +64,16 @@ public final class NetworkRoles implements Roles {
         return identity.member(PeerId.parse(peer)).map(desired::decisions).orElse(Map.of());
     }
 
-    /// The roles that a member should have.
+    /// The roles that a member should have. A guest has none.
     ///
     /// @param byRule whether a rule gives it a role
     public Set<String> entitled(Member member, Collection<Role> defined, Predicate<Role> byRule) {
+        if (member.isGuest()) {
+            return new TreeSet<>();
+        }
         Set<String> entitled = new TreeSet<>(member.roles());
+        // A guest that the charter has made an operator still has its certificate.
+        entitled.remove(Member.GUEST_ROLE);
         defined.stream().filter(byRule).map(Role::name).forEach(entitled::add);
         desired.decisions(member).forEach((role, decision) -> {
             if (decision == Decision.PROMOTE) {

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -102,6 +103,11 @@ public final class ObservedState {
     private boolean isMaintained(Member member, NodeState state) {
         Optional<Instant> until = member.peer().equals(self) ? ownMaintenance.get() : state.maintenance();
         return until.filter(end -> end.isAfter(Instant.now())).isPresent();
+    }
+
+    /// The present peer IDs of members.
+    public static Set<String> peers(Collection<Member> members) {
+        return members.stream().map(member -> member.peer().toString()).collect(Collectors.toSet());
     }
 
     /// Who belongs to the network, by each peer id that they have and had.

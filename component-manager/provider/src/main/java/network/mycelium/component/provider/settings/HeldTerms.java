@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import network.mycelium.component.DirectedComponents.Terms;
 import network.mycelium.node.setting.ManagedServices;
@@ -37,6 +38,7 @@ public final class HeldTerms implements AutoCloseable {
     private final BundleContext context;
     private final Predicate<Bundle> isOfComponent;
     private final Predicate<String> isLoaded;
+    private final BooleanSupplier isVetoed;
     private final TermsFile file;
     private final Layers layers;
     private final SynchronousBundleListener bundles = this::changed;
@@ -61,12 +63,15 @@ public final class HeldTerms implements AutoCloseable {
     ///
     /// @param isOfComponent whether a bundle is beyond the core
     /// @param isLoaded whether a component is loaded, by its name
+    /// @param isVetoed whether the node has an owner's policy. Only the definitions of instances apply then
     public HeldTerms(
             BundleContext context,
             ConfigurationAdmin configurations,
             Path file,
             Predicate<Bundle> isOfComponent,
-            Predicate<String> isLoaded) {
+            Predicate<String> isLoaded,
+            BooleanSupplier isVetoed) {
+        this.isVetoed = isVetoed;
         this.context = context;
         this.isOfComponent = isOfComponent;
         this.isLoaded = isLoaded;
@@ -209,10 +214,15 @@ public final class HeldTerms implements AutoCloseable {
             Map<String, List<String>> wrong = new TreeMap<>();
             Map<String, List<String>> nowhere = new TreeMap<>();
             Map<SettingKey, Terms> owners = new HashMap<>();
+            boolean vetoed = any && isVetoed.getAsBoolean();
             for (Terms one : terms) {
                 one.settings().forEach((text, value) -> {
                     try {
                         SettingKey key = SettingKey.parse(text);
+                        if (vetoed && !(one.isOfInstance() && key.isOfFactory())) {
+                            LOG.log(Level.INFO, "the owner''s policy refuses the directed setting {0}", key);
+                            return;
+                        }
                         Terms owner = owners.putIfAbsent(key, one);
                         if (owner != null) {
                             if (!owner.settings().get(text).equals(value)) {

@@ -46,7 +46,8 @@ class HeldTermsTest {
                 framework.configurations,
                 home.resolve("directed"),
                 ConfiguredFramework::isOfComponent,
-                Set.of("a")::contains);
+                Set.of("a")::contains,
+                () -> false);
     }
 
     private static Terms terms(String component, String... settings) {

@@ -60,7 +60,8 @@ class UndescribedSettingsTest {
                 framework.configurations,
                 home.resolve("directed"),
                 ConfiguredFramework::isOfComponent,
-                name -> true);
+                name -> true,
+                () -> false);
         terms.hold(List.of(new Terms("a", settings, false)));
         return terms;
     }

@@ -148,6 +148,11 @@ public final class SharedContent implements ContentSharing, GatewaySource {
     }
 
     @Override
+    public AutoCloseable showToGuests(BiPredicate<PeerId, Cid> visible) {
+        return node.showToGuests(visible);
+    }
+
+    @Override
     public Optional<NameRecord> nameRecord(PeerId name) {
         return records.newest(new IpnsName(name)).map(SharedContent::exported);
     }

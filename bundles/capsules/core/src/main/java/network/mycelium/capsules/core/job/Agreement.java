@@ -21,6 +21,11 @@ public final class Agreement {
         return (2 * runners + 2) / 3;
     }
 
+    /// Fewer than a quorum, so that a member who is not a guest has signed each accepted outcome.
+    public static int maxGuests(int runners) {
+        return quorum(runners) - 1;
+    }
+
     /// The votes for the outcome of a run; empty without agreement. No majority overrules the submitter's own result.
     static List<Vote> winners(List<Vote> votes, PeerId submitter, int runners) {
         List<List<Vote>> groups = groups(votes);

@@ -1,5 +1,6 @@
 package network.mycelium.capsules.core.job;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -11,11 +12,23 @@ import network.mycelium.libp2p.PeerId;
 ///
 /// @param shared what each member shares in the market, this node included
 /// @param local what this node can use without a grant
-public record Runners(Map<PeerId, Capacity> shared, Capacity local) {
+/// @param guests the guests of the network, reachable or not, without this node
+public record Runners(Map<PeerId, Capacity> shared, Capacity local, Set<PeerId> guests) {
     public static final Runners NONE = new Runners(Map.of(), Capacity.NONE);
 
     public Runners {
         shared = Collections.unmodifiableMap(new TreeMap<>(shared));
+    }
+
+    /// In a network without guests.
+    public Runners(Map<PeerId, Capacity> shared, Capacity local) {
+        this(shared, local, Set.of());
+    }
+
+    /// How many of some members can run one task together.
+    public long usable(Collection<PeerId> members, long maxGuests) {
+        long among = members.stream().filter(guests::contains).count();
+        return members.size() - among + Math.clamp(maxGuests, 0, among);
     }
 
     /// The members that share enough for a task, in a set that the caller may change.

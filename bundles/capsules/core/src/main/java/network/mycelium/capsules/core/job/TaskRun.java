@@ -80,7 +80,7 @@ final class TaskRun {
 
     /// Whether any member could join, now or after its pause.
     boolean hasCandidate(Runners runners, PeerId self) {
-        return candidates(runners.all(job.spec.shape(), self), self) > 0;
+        return candidates(runners, runners.all(job.spec.shape(), self), self) > 0;
     }
 
     /// Whether failures have left too few members for a quorum. Members that are only unreachable may return.
@@ -95,16 +95,24 @@ final class TaskRun {
     long possibleCandidates(Runners runners, PeerId self) {
         Set<PeerId> members = runners.all(job.spec.shape(), self);
         members.addAll(job.expected);
-        return candidates(members, self);
+        return candidates(runners, members, self);
     }
 
-    private long candidates(Set<PeerId> members, PeerId self) {
+    private long placesForGuests(Runners runners) {
+        return job.spec.maxGuests()
+                - attempts.stream()
+                        .filter(attempt -> runners.guests().contains(attempt.runner))
+                        .count();
+    }
+
+    private long candidates(Runners runners, Set<PeerId> members, PeerId self) {
         if (!job.spec.shape().grant().isEmpty()) {
             return job.excluded.isEmpty() && refused.isEmpty() ? 1 : 0;
         }
-        return members.stream()
+        List<PeerId> admitted = members.stream()
                 .filter(member -> admits(member) && (member.equals(self) || refused.size() < MAX_REFUSALS))
-                .count();
+                .toList();
+        return runners.usable(admitted, placesForGuests(runners));
     }
 
     /// Where the next attempt can run now. This node runs it if no other can, and after results were published.
@@ -117,6 +125,9 @@ final class TaskRun {
         members.removeIf(member -> !admits(member)
                 || job.isPaused(member, now)
                 || (refused.size() >= MAX_REFUSALS && !member.equals(self)));
+        if (placesForGuests(runners) <= 0) {
+            members.removeAll(runners.guests());
+        }
         if (runners.local().fits(shape) && admits(self) && (members.isEmpty() || phase == Phase.EXTRA)) {
             return job.isPaused(self, now) ? Optional.empty() : Optional.of(new Placement.Local());
         }

@@ -56,6 +56,7 @@ final class SimulatedRunners implements SchedulerPorts {
         int cpus = 1;
         long runMillis = 100;
         boolean reachable = true;
+        boolean guest;
         int runs;
 
         Node(String name) {
@@ -116,7 +117,11 @@ final class SimulatedRunners implements SchedulerPorts {
                 members.values().stream()
                         .filter(node -> node.reachable)
                         .collect(Collectors.toMap(node -> node.id, SimulatedRunners::capacity)),
-                runsLocally ? capacity(self) : Capacity.NONE);
+                runsLocally ? capacity(self) : Capacity.NONE,
+                members.values().stream()
+                        .filter(node -> node.guest)
+                        .map(node -> node.id)
+                        .collect(Collectors.toSet()));
     }
 
     private static Capacity capacity(Node node) {

@@ -192,4 +192,38 @@ class VerificationTest {
             network.assertNothingStays();
         });
     }
+
+    @Test
+    void colluding_guests_never_form_a_quorum() {
+        Seeds.each(SEEDS, seed -> {
+            for (int verify = 1; verify <= 5; verify++) {
+                var network = new SimulatedRunners(seed, "g1", "g2", "g3", "g4", "g5", "oak", "elm", "ash");
+                for (String name : List.of("g1", "g2", "g3", "g4", "g5")) {
+                    network.member(name).guest = true;
+                    network.member(name).behaviour = Behaviour.COLLUDES;
+                }
+                network.runsLocally = false;
+                int runners = verify;
+
+                TaskStatus task = network.finish(network.submit(
+                        1, id -> new JobSpec(id, SHAPE, runners, 0, true, Agreement.maxGuests(runners))));
+
+                assertThat(task.outcome()).as("--verify %d", verify).isIn(Optional.empty(), Optional.of(TRUE));
+                network.assertNothingStays();
+            }
+        });
+    }
+
+    @Test
+    void an_honest_guest_is_one_of_the_runners() {
+        Seeds.each(SEEDS, seed -> {
+            var network = new SimulatedRunners(seed, "oak", "elm");
+            network.member("oak").guest = true;
+            network.member("elm").guest = true;
+
+            TaskStatus task = network.finish(network.submit(1, id -> new JobSpec(id, SHAPE, 2, 0, true, 1)));
+
+            assertThat(network.names(task.runners())).hasSize(2).contains("self");
+        });
+    }
 }

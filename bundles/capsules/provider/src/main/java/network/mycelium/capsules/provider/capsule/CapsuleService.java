@@ -22,6 +22,7 @@ import network.mycelium.capsules.CapsuleBody;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.CapsuleException.Reason;
 import network.mycelium.capsules.Capsules;
+import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.VersionBody;
 import network.mycelium.capsules.core.format.CapsuleCodec;
@@ -130,13 +131,22 @@ final class CapsuleService implements Capsules {
         try {
             Capsule capsule = authentic(encoded);
             Standing standing = standing(capsule.signer());
-            if (standing != Standing.MEMBER) {
+            if (standing != Standing.MEMBER && !(isOfGuest(capsule) && isOfJob(capsule))) {
                 throw CapsuleLinks.refusal(capsule, standing);
             }
             return capsule;
         } catch (CapsuleException e) {
             throw counted(e);
         }
+    }
+
+    /// A guest's jobs and results are stored, but it has no standing, so its results never count as confirmation.
+    private boolean isOfGuest(Capsule capsule) {
+        return signers.identity().isGuest(capsule.signer());
+    }
+
+    private static boolean isOfJob(Capsule capsule) {
+        return capsule.body() instanceof JobBody || capsule.body() instanceof ResultBody;
     }
 
     private CapsuleException counted(CapsuleException refusal) {
@@ -192,6 +202,10 @@ final class CapsuleService implements Capsules {
         while (!missing.isEmpty()) {
             for (byte[] encoded : download(List.copyOf(missing), sources, Reason.MISSING_ANCESTOR)) {
                 Capsule ancestor = authentic(encoded);
+                if (isOfGuest(capsule) && !isOfJob(ancestor)) {
+                    throw new CapsuleException(
+                            Reason.INVALID, "The ancestors of a guest's capsule must be jobs and results.");
+                }
                 bytes += CapsuleCodec.weight(ancestor);
                 all.add(ancestor);
                 missing.remove(ancestor.id());

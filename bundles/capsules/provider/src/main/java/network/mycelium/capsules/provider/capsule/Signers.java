@@ -37,7 +37,10 @@ record Signers(PeerId self, NetworkIdentity identity) {
             case MEMBER -> name(signer);
             case REVOKED -> name(signer) + " (revoked)";
             case UNKNOWN ->
-                name(signer) + (identity.member(signer).isPresent() ? " (no standard access)" : " (not a member)");
+                name(signer)
+                        + identity.member(signer)
+                                .map(member -> member.isGuest() ? " (guest)" : " (no standard access)")
+                                .orElse(" (not a member)");
         };
     }
 

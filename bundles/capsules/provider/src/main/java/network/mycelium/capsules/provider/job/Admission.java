@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
+import network.mycelium.capsules.core.job.Runners;
 import network.mycelium.capsules.core.job.SlotShape;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.job.JobRequest;
@@ -63,7 +64,7 @@ final class Admission {
         if (shape.timeout().compareTo(MAX_TIMEOUT) > 0) {
             throw new JobException("The timeout is longer than %d days.".formatted(MAX_TIMEOUT.toDays()));
         }
-        checkCapacity(shape, job.verify());
+        checkCapacity(shape, job);
         planner.hold(job, holding);
         if (job.each().isPresent()) {
             planner.items(job.each().get());
@@ -79,7 +80,7 @@ final class Admission {
                 action.salt());
         Set<String> architectures = architectures(fixed, !fixed.program().equals(action.program()), job.name());
         if (!architectures.isEmpty()) {
-            checkCapacity(shape.on(architectures), job.verify());
+            checkCapacity(shape.on(architectures), job);
         }
         var body = new JobBody(
                 fixed,
@@ -108,11 +109,11 @@ final class Admission {
         }
     }
 
-    private void checkCapacity(SlotShape shape, int verify) throws JobException {
+    private void checkCapacity(SlotShape shape, JobBody job) throws JobException {
         if (shape.grant().isEmpty()) {
-            checkRunners(shape, verify);
+            checkRunners(shape, job.verify(), Guests.permitted(job));
         } else {
-            checkGrant(shape, verify);
+            checkGrant(shape, job.verify());
         }
     }
 
@@ -152,13 +153,19 @@ final class Admission {
         }
     }
 
-    private void checkRunners(SlotShape shape, int verify) throws JobException {
+    private void checkRunners(SlotShape shape, int verify, int maxGuests) throws JobException {
         Amounts needed = amounts(shape);
-        if (directory.runners().all(shape, services.self()).size() >= verify) {
+        Runners known = directory.runners();
+        if (known.usable(known.all(shape, services.self()), maxGuests) >= verify) {
             return;
         }
         directory.readOffers();
-        Set<PeerId> able = directory.runners().all(shape, services.self());
+        Runners runners = directory.runners();
+        Set<PeerId> able = runners.all(shape, services.self());
+        if (able.size() >= verify && runners.usable(able, maxGuests) < verify) {
+            throw new JobException(
+                    "Too few members other than guests can run this job. Guests run only Wasm jobs with --verify 2 or more and no input from another job, and never form a quorum. See `job runners`.");
+        }
         if (able.size() < verify && !shape.architectures().isEmpty()) {
             throw new JobException(
                     "The image requires the architecture %s, and %s can give a task %s there. See `job runners`."

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -81,7 +82,12 @@ final class Dispatcher implements AutoCloseable {
         directory.refreshOffers();
         Runners runners = directory.runners();
         var spec = new JobSpec(
-                job.id(), job.shape(), job.body.verify(), job.body.priority(), Actions.isWasm(job.body.action()));
+                job.id(),
+                job.shape(),
+                job.body.verify(),
+                job.body.priority(),
+                Actions.isWasm(job.body.action()),
+                Guests.permitted(job.body));
         synchronized (this) {
             jobs.put(job.id(), new Scheduled(job, plan, ended));
             scheduler.runners(runners);
@@ -198,12 +204,13 @@ final class Dispatcher implements AutoCloseable {
                     scheduled.plan().parents(),
                     assignment.grant(),
                     assignment.sealed(),
-                    TaskOrder.smallItem(services.content(), assignment.task()));
+                    TaskOrder.smallItem(services.content(), assignment.task()),
+                    Optional.empty());
             boolean live = job.body.verify() == 1 && job.body.each().isEmpty();
             OutputSink sink = live ? job.sink(assignment.attempt()) : OutputSink.NONE;
             return assignment.runner().equals(services.self())
                     ? executor.execute(order, sink)
-                    : RemoteExecution.execute(services, assignment.runner(), order, sink, job::note);
+                    : RemoteExecution.execute(services, assignment.runner(), order, job.holding, sink, job::note);
         }
 
         /// A full disk on this node is no fault of the runner, so the download waits for space.

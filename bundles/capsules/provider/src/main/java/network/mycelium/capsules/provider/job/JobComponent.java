@@ -17,6 +17,7 @@ import network.mycelium.component.Director;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.ipfs.ContentCopies;
+import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.Host;
 import network.mycelium.mycorrhiza.market.Market;
@@ -60,6 +61,9 @@ public final class JobComponent {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile ContentCopies copies;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile ContentSharing sharing;
 
     @Activate
     public JobComponent(
@@ -196,6 +200,11 @@ public final class JobComponent {
         @Override
         public Optional<Trust> trust() {
             return Optional.ofNullable(trust);
+        }
+
+        @Override
+        public Optional<ContentSharing> sharing() {
+            return Optional.ofNullable(sharing);
         }
 
         @Override

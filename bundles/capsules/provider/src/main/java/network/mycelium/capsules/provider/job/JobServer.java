@@ -15,6 +15,8 @@ import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.JobBody;
+import network.mycelium.capsules.Outcome;
+import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.core.format.BodyCodec;
 import network.mycelium.capsules.core.job.FailureKind;
 import network.mycelium.capsules.core.job.TaskSpec;
@@ -63,11 +65,17 @@ final class JobServer implements AutoCloseable {
 
     void handle(Stream stream) throws IOException {
         PeerId peer = stream.peer();
-        services.identity().require(peer, Access.STANDARD);
+        boolean isGuest = services.isGuest(peer);
+        if (!isGuest) {
+            services.identity().require(peer, Access.STANDARD);
+        }
         try (CallerSlots.Slot _ = slots.take(peer.toString(), false)
                 .orElseThrow(() -> new IOException(peer + " has too many open job streams"))) {
             stream.timeout(JobWire.TIMEOUT);
             JobMessage message = JobWire.readMessage(stream);
+            if (isGuest && message.getType() != JobMessage.Type.RUN && message.getType() != JobMessage.Type.RESUME) {
+                throw new IOException("%s is a guest, and may not use the cache".formatted(peer));
+            }
             var cached = JobReply.newBuilder().setType(JobReply.Type.CACHED);
             switch (message.getType()) {
                 case RUN -> run(stream, message);
@@ -148,13 +156,17 @@ final class JobServer implements AutoCloseable {
                     .setData(ByteString.copyFrom(execution.commitment().hash().digest())));
             link.reveal.await();
             Execution.Reveal revealed = execution.reveal();
-            link.send(JobReply.newBuilder()
-                    .setType(JobReply.Type.RESULT)
-                    .setData(revealed.salt())
-                    .addResults(ByteString.copyFrom(revealed.result().encoded()))
-                    .setHostDependent(revealed.hostDependent()));
-            // The output stays pinned until the submitter has closed the stream.
-            new CountDownLatch(1).await();
+            Outcome outcome =
+                    revealed.result().body(ResultBody.class).orElseThrow().outcome();
+            try (Guests.Shown _ = Guests.show(services, key.submitter(), Actions.content(outcome))) {
+                link.send(JobReply.newBuilder()
+                        .setType(JobReply.Type.RESULT)
+                        .setData(revealed.salt())
+                        .addResults(ByteString.copyFrom(revealed.result().encoded()))
+                        .setHostDependent(revealed.hostDependent()));
+                // The output stays pinned until the submitter has closed the stream.
+                new CountDownLatch(1).await();
+            }
         } catch (TaskFailure e) {
             link.refuse(refusal(e.kind(), e.getMessage()));
         } catch (IOException e) {
@@ -188,7 +200,8 @@ final class JobServer implements AutoCloseable {
                 throw new TaskFailure(FailureKind.DECLINED, "The task has no grant, or its name is too long.");
             }
             Access required = Actions.isImage(action) ? services.settings().imageAccess() : Access.STANDARD;
-            if (!services.hasAccess(peer, required)) {
+            boolean hasAccess = services.hasAccess(peer, required);
+            if (!hasAccess && !(services.isGuest(peer) && Actions.isWasm(action))) {
                 throw new TaskFailure(
                         FailureKind.DECLINED,
                         "It runs this kind of program only for members with %s access.".formatted(required.text()));
@@ -207,7 +220,8 @@ final class JobServer implements AutoCloseable {
                     parents,
                     message.getGrant(),
                     message.getSealed(),
-                    message.getItem());
+                    message.getItem(),
+                    Optional.of(message.getPossession()).filter(_ -> !hasAccess));
         } catch (CapsuleException e) {
             throw new TaskFailure(
                     e.reason() == CapsuleException.Reason.INVALID ? FailureKind.DECLINED : FailureKind.TRANSIENT, e);

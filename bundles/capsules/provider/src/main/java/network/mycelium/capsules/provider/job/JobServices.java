@@ -15,6 +15,7 @@ import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.ipfs.ContentCopies;
+import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
@@ -58,6 +59,8 @@ record JobServices(
         Optional<Trust> trust();
 
         Optional<ContentCopies> copies();
+
+        Optional<ContentSharing> sharing();
     }
 
     PeerId self() {
@@ -77,6 +80,10 @@ record JobServices(
     /// The sorted names, separated by commas.
     String names(Collection<PeerId> peers) {
         return peers.stream().map(this::name).distinct().sorted().collect(Collectors.joining(", "));
+    }
+
+    boolean isGuest(PeerId peer) {
+        return identity.isGuest(peer);
     }
 
     boolean hasAccess(PeerId peer, Access least) {

@@ -16,6 +16,7 @@ import network.mycelium.capsules.core.job.Commitment;
 import network.mycelium.capsules.core.job.FailureKind;
 import network.mycelium.capsules.core.job.wire.JobMessage;
 import network.mycelium.capsules.core.job.wire.JobReply;
+import network.mycelium.capsules.core.lineage.CapsuleLinks;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -25,6 +26,7 @@ final class RemoteExecution implements Execution {
     private final Capsules capsules;
     private final TaskOrder order;
     private Commitment commitment;
+    private Guests.Shown inputs = Guests.Shown.NONE;
 
     private RemoteExecution(RunnerLink link, Capsules capsules, TaskOrder order) {
         this.link = link;
@@ -34,11 +36,21 @@ final class RemoteExecution implements Execution {
 
     /// Returns once the runner has committed. The scheduler limits the time, and interrupts the calling thread.
     static Execution execute(
-            JobServices services, PeerId runner, TaskOrder order, OutputSink sink, Consumer<String> notes)
+            JobServices services,
+            PeerId runner,
+            TaskOrder order,
+            ContentPins.Holding holding,
+            OutputSink sink,
+            Consumer<String> notes)
             throws TaskFailure, IOException, InterruptedException {
         var execution = new RemoteExecution(new RunnerLink(services, runner, notes), services.capsules(), order);
         try {
-            execution.run(sink);
+            execution.show(services, runner, holding);
+            execution.run(
+                    sink,
+                    services.isGuest(services.self())
+                            ? Guests.possession(services.content(), services.self(), order)
+                            : new byte[0]);
             return execution;
         } finally {
             if (execution.commitment == null) {
@@ -47,7 +59,23 @@ final class RemoteExecution implements Execution {
         }
     }
 
-    private void run(OutputSink sink) throws TaskFailure, IOException, InterruptedException {
+    private void show(JobServices services, PeerId runner, ContentPins.Holding holding)
+            throws TaskFailure, InterruptedException {
+        if (!services.isGuest(runner)) {
+            return;
+        }
+        try {
+            // A guest can download only from this node, which need not store what other members replicate.
+            for (Cid root : CapsuleLinks.content(order.job().body())) {
+                holding.pin(root);
+            }
+            inputs = Guests.show(services, runner, Guests.inputs(order));
+        } catch (IOException e) {
+            throw new TaskFailure(FailureKind.DECLINED, e);
+        }
+    }
+
+    private void run(OutputSink sink, byte[] possession) throws TaskFailure, IOException, InterruptedException {
         Action action = order.task().action();
         link.run(JobMessage.newBuilder()
                 .setType(JobMessage.Type.RUN)
@@ -58,6 +86,7 @@ final class RemoteExecution implements Execution {
                 .addAllIds(JobWire.bytes(order.parents()))
                 .setSealed(order.sealed())
                 .setItem(order.item())
+                .setPossession(ByteString.copyFrom(possession))
                 .setLive(sink != OutputSink.NONE));
         long left = Actions.limits(action).outputBytes();
         JobReply reply = next();
@@ -139,5 +168,6 @@ final class RemoteExecution implements Execution {
     @Override
     public void close() {
         link.close();
+        inputs.close();
     }
 }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,9 @@ final class RunnerDirectory {
 
     private final JobServices services;
     private final Map<PeerId, Double> scores = new ConcurrentHashMap<>();
+    /// One that has left since may still have a vote in a task.
+    private final Set<PeerId> guests = ConcurrentHashMap.newKeySet();
+
     private volatile long scoresReadAt = System.nanoTime();
     private volatile Offers offers = new Offers(Map.of(), System.nanoTime() - FRESH.toNanos());
 
@@ -54,9 +58,13 @@ final class RunnerDirectory {
         this.services = services;
     }
 
-    /// The other live members that run this component and may take part.
+    /// The other live members that keep the cache with this node. Guests take no part in it.
     List<PeerId> peers() {
-        return announced().filter(this::isAlive).toList();
+        return services.isGuest(services.self())
+                ? List.of()
+                : announced()
+                        .filter(peer -> !services.isGuest(peer) && isAlive(peer))
+                        .toList();
     }
 
     private boolean isAlive(PeerId peer) {
@@ -70,7 +78,8 @@ final class RunnerDirectory {
         if (System.nanoTime() - announced.readAt() >= FRESH.toNanos()) {
             readAnnouncements();
         }
-        return announced.peers().stream().filter(peer -> services.hasAccess(peer, Access.STANDARD));
+        return announced.peers().stream()
+                .filter(peer -> services.hasAccess(peer, Access.STANDARD) || services.isGuest(peer));
     }
 
     private void readAnnouncements() {
@@ -92,7 +101,7 @@ final class RunnerDirectory {
 
     /// The known architectures of this node and of the other members that run this component.
     SortedSet<String> architectures() {
-        return Stream.concat(Stream.of(services.self()), announced())
+        return Stream.concat(Stream.of(services.self()), announced().filter(peer -> !services.isGuest(peer)))
                 .map(this::architecture)
                 .filter(name -> !name.isEmpty())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -166,6 +175,10 @@ final class RunnerDirectory {
                 usage.get(Resource.PROCESSORS).total(),
                 usage.get(Resource.MEMORY).total(),
                 Architectures.here());
-        return new Runners(shared, services.settings().runLocally() ? own : Capacity.NONE);
+        shared.keySet().stream()
+                .filter(peer -> !peer.equals(services.self()) && services.isGuest(peer))
+                .forEach(guests::add);
+        guests.removeIf(peer -> services.hasAccess(peer, Access.STANDARD));
+        return new Runners(shared, services.settings().runLocally() ? own : Capacity.NONE, Set.copyOf(guests));
     }
 }

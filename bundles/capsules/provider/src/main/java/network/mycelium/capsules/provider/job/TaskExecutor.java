@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HashMap;
@@ -186,6 +187,7 @@ final class TaskExecutor {
                             input.getKey(),
                             carried ? data.write(order.item().toByteArray()) : data.get(input.getValue(), shared));
                 }
+                checkPossession();
                 String seed = order.task().actionId().toString();
                 String reuseKey = order.job().signer() + " " + action.program();
                 result = runner.run(
@@ -205,6 +207,15 @@ final class TaskExecutor {
                     result.reason().substring(0, Math.min(result.reason().length(), Outcome.MAX_FAILURE));
             Optional<Cid> files = result.limit().isPresent() ? Optional.empty() : product(output);
             outcome = new Outcome(result.exitCode(), failure, files, product(stdout), product(stderr), result.fuel());
+        }
+
+        private void checkPossession() throws IOException, ProgramException {
+            if (order.possession().isPresent()
+                    && !MessageDigest.isEqual(
+                            order.possession().get().toByteArray(),
+                            Guests.possession(services.content(), order.job().signer(), order))) {
+                throw new ProgramException("A guest can use only a program and inputs that it has itself.");
+            }
         }
 
         /// Only hashes it, because the content store would announce it to others.

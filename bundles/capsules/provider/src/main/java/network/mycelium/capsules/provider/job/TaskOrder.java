@@ -3,6 +3,7 @@ package network.mycelium.capsules.provider.job;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.core.job.TaskSpec;
@@ -17,7 +18,15 @@ import network.mycelium.libp2p.multiformats.Multihash;
 /// @param grant the market request in whose grant the task runs; empty if the submitter has reserved its own capacity
 /// @param sealed whether the runner publishes nothing until it is asked to reveal
 /// @param item possibly the content of the task's item. It is used only if it matches the item's CID
-record TaskOrder(Capsule job, TaskSpec task, List<Cid> parents, String grant, boolean sealed, ByteString item) {
+/// @param possession what the submitter sent as [Guests#possession], if it is a guest on another node
+record TaskOrder(
+        Capsule job,
+        TaskSpec task,
+        List<Cid> parents,
+        String grant,
+        boolean sealed,
+        ByteString item,
+        Optional<ByteString> possession) {
 
     /// The content of a task's item if it is small and on this node; otherwise empty.
     static ByteString smallItem(ContentStore content, TaskSpec task) throws IOException {

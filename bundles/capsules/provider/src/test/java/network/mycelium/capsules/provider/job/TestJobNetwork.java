@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,11 +35,14 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.Statement;
 import network.mycelium.ipfs.ContentCopies;
+import network.mycelium.ipfs.ContentSharing;
+import network.mycelium.ipfs.ExportSet;
 import network.mycelium.ipfs.provider.IpfsNode;
 import network.mycelium.ipfs.provider.Quota;
 import network.mycelium.libp2p.ContentRouting;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.mycorrhiza.market.Market;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
@@ -134,20 +138,22 @@ final class TestJobNetwork implements AutoCloseable {
     }
 
     void certify(String name, Access access, boolean revoked) {
+        certify(name, access, List.of(), revoked);
+    }
+
+    /// Starts a guest that shares one CPU.
+    Node guest(String name) throws IOException {
+        Node node = runner(name);
+        certify(name, Access.RESTRICTED, List.of(Member.GUEST_ROLE), false);
+        return node;
+    }
+
+    private void certify(String name, Access access, List<String> roles, boolean revoked) {
         PeerId peer = TestCapsuleNode.key(name).self();
         members.put(
                 peer,
                 new Member(
-                        peer,
-                        name,
-                        access,
-                        List.of(),
-                        Map.of(),
-                        peer,
-                        Instant.EPOCH,
-                        Statement.NEVER,
-                        revoked,
-                        List.of()));
+                        peer, name, access, roles, Map.of(), peer, Instant.EPOCH, Statement.NEVER, revoked, List.of()));
     }
 
     /// Starts a member, with the data of its last run.
@@ -186,6 +192,10 @@ final class TestJobNetwork implements AutoCloseable {
         final JobNode jobs;
         volatile JobSettings settings = new JobSettings(true, Access.FULL, 0.3, Duration.ofDays(1), 1000);
         volatile boolean diskFull;
+        /// A changed node that does not act as the guest that it is.
+        volatile boolean deniesBeingGuest;
+        /// The roots that guests may download from this node now.
+        final List<Cid> shown = new CopyOnWriteArrayList<>();
 
         private final TestStores stores;
         private final TestCapsuleNode capsules;
@@ -207,9 +217,17 @@ final class TestJobNetwork implements AutoCloseable {
                 host.connect(other, List.of());
             }
             ComponentManager components = Fakes.of(ComponentManager.class, Map.of());
+            NetworkIdentity own = Fakes.of(
+                    NetworkIdentity.class,
+                    Map.of(
+                            "network", _ -> identity.network(),
+                            "member", a -> identity.member((PeerId) a.getFirst()),
+                            "isGuest",
+                                    a -> identity.isGuest((PeerId) a.getFirst())
+                                            && !(deniesBeingGuest && a.contains(id))));
             jobs = new JobNode(new JobServices(
                     host,
-                    identity,
+                    own,
                     capsules.capsules(),
                     capsules.lineage(),
                     content,
@@ -349,6 +367,18 @@ final class TestJobNetwork implements AutoCloseable {
                                                             .name(),
                                                     a.get(1),
                                                     a.get(2))))));
+        }
+
+        @Override
+        public Optional<ContentSharing> sharing() {
+            List<Cid> roots = new ArrayList<>();
+            ExportSet set = Fakes.of(
+                    ExportSet.class,
+                    Map.of("add", Fakes.doing(a -> roots.add((Cid) a.getFirst())), "close", _ -> null));
+            return Optional.of(Fakes.of(ContentSharing.class, Map.of("exportSet", _ -> set, "showToGuests", _ -> {
+                shown.addAll(roots);
+                return (AutoCloseable) () -> roots.forEach(shown::remove);
+            })));
         }
 
         @Override

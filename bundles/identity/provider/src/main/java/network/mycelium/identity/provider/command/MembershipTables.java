@@ -18,6 +18,8 @@ import network.mycelium.node.command.UsageException;
 
 /// The output of `network members` and `network audit`.
 final class MembershipTables {
+    static final String GUEST = "guest";
+
     private MembershipTables() {}
 
     /// In the order in which they joined.
@@ -29,8 +31,8 @@ final class MembershipTables {
             table.row(
                     m.name(),
                     m.peer(),
-                    m.access().name().toLowerCase(Locale.ROOT),
-                    m.roles(),
+                    m.isGuest() ? GUEST : m.access().name().toLowerCase(Locale.ROOT),
+                    roles(m),
                     labels(m),
                     m.issued(),
                     one.state().text(),
@@ -38,6 +40,11 @@ final class MembershipTables {
                     Optional.of(m.expires()).filter(end -> end.isBefore(Statement.NEVER)));
         });
         return table;
+    }
+
+    /// The role that marks a guest is shown as its access.
+    static List<String> roles(Member member) {
+        return member.isGuest() ? List.of() : member.roles();
     }
 
     static List<String> labels(Member member) {

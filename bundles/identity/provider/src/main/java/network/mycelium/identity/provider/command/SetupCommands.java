@@ -17,9 +17,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import network.mycelium.files.AtomicFiles;
+import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.Invitation;
+import network.mycelium.identity.OwnerPolicy;
 import network.mycelium.identity.SeedSpores;
 import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.seed.SeedText;
@@ -37,6 +41,8 @@ import network.mycelium.node.command.CommandGroup;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.Table;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.node.text.TextFile;
+import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -46,15 +52,29 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 /// The `network` commands that create a network or add a node to one.
 @Component(service = CommandGroup.class)
 public final class SetupCommands implements CommandGroup {
+    /// The owner's policy of a host that only lends capacity.
+    static final String LEND_ONLY = """
+            # What the network may do on this host. Restart the node after a change.
+            lend = true
+            components =
+            commands = none
+            """;
+
     private final NetworkIdentity identity;
     private final Host host;
+    private final Path home;
 
     // Only while the node is in a network.
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     private volatile SeedSpores seeds;
 
     @Activate
-    public SetupCommands(@Reference NetworkIdentity identity, @Reference Host host) {
+    public SetupCommands(BundleContext context, @Reference NetworkIdentity identity, @Reference Host host) {
+        this(Path.of(context.getProperty("mycelium.home")), identity, host);
+    }
+
+    SetupCommands(Path home, NetworkIdentity identity, Host host) {
+        this.home = home;
         this.identity = identity;
         this.host = host;
     }
@@ -85,6 +105,9 @@ public final class SetupCommands implements CommandGroup {
                 .runs(this::init);
         Command invite = NetworkArguments.withTerms(
                         Command.named("invite", "Create a ticket with which new nodes join"))
+                .option(
+                        "--guest",
+                        "Admit a guest, which can only trade capacity, run Wasm jobs, store public content and relay")
                 .option("--uses N", integer(1).orElse(1), "Number of nodes that may join with the ticket")
                 .option(
                         "--ttl|--hours DURATION",
@@ -106,6 +129,9 @@ public final class SetupCommands implements CommandGroup {
                         LOCATION,
                         "Read the members' addresses, and the ticket if it has one, from this seed spore")
                 .option("--name NAME", "Name of this node. Default: node- and the end of its peer ID")
+                .option(
+                        "--lend-only",
+                        "Only lend capacity: write an owner's policy that refuses all directives and remote commands")
                 .usesKey()
                 .localOnly()
                 .example("--ticket-file ticket.txt --name birch")
@@ -216,9 +242,13 @@ public final class SetupCommands implements CommandGroup {
     }
 
     private Object invite(Arguments arguments) throws Exception {
+        boolean guest = arguments.has("--guest");
+        if (guest && (arguments.has("--access") || arguments.has("--roles"))) {
+            throw new UsageException("Option --guest cannot be combined with --access or --roles.");
+        }
         String ticket = identity.invite(new Invitation(
-                arguments.get("--access", Access.class),
-                NetworkArguments.roles(arguments),
+                guest ? Access.RESTRICTED : arguments.get("--access", Access.class),
+                guest ? List.of(Member.GUEST_ROLE) : NetworkArguments.roles(arguments),
                 arguments.pairs("--labels"),
                 arguments.number("--uses"),
                 arguments.duration("--ttl")));
@@ -237,16 +267,48 @@ public final class SetupCommands implements CommandGroup {
         if (ticket.isBlank()) {
             throw new UsageException("Missing ticket: give TICKET, --ticket-file or --seed-spore.");
         }
+        String name = arguments.option("--name", MemberNames.byDefault(host.id()));
         Map<String, Object> values =
-                describe(identity.join(ticket, arguments.option("--name", MemberNames.byDefault(host.id()))));
+                describe(arguments.has("--lend-only") ? joinToLend(ticket, name) : identity.join(ticket, name));
         // A recovered member or an operator keeps its terms, whatever the ticket says.
         identity.member(host.id()).ifPresent(self -> {
             values.put("name", self.name());
-            values.put("access", self.access().text());
-            values.put("roles", self.roles());
+            values.put(
+                    "access",
+                    self.isGuest() ? MembershipTables.GUEST : self.access().text());
+            values.put("roles", MembershipTables.roles(self));
             values.put("labels", MembershipTables.labels(self));
         });
+        if (arguments.has("--lend-only")) {
+            values.put(
+                    "policy",
+                    "only lends capacity, by %s; set the terms with `market share`".formatted(OwnerPolicy.FILE));
+        }
         return Table.single(values);
+    }
+
+    /// The policy comes first, so that no directive or order finds the node without it.
+    private Network joinToLend(String ticket, String name) throws IOException, IdentityException {
+        Path file = home.resolve(OwnerPolicy.FILE);
+        if (OwnerPolicy.read(home).isPresent()) {
+            if (!TextFile.read(file).equals(LEND_ONLY)) {
+                throw new UsageException(
+                        "%s has another policy. Delete the file, or omit --lend-only.".formatted(file));
+            }
+            return identity.join(ticket, name);
+        }
+        if (identity.network().isPresent()) {
+            throw new UsageException("This node is already a member. Write %s, and restart it.".formatted(file));
+        }
+        AtomicFiles.createFolders(file.getParent());
+        AtomicFiles.write(file, LEND_ONLY);
+        try {
+            return identity.join(ticket, name);
+        } finally {
+            if (identity.network().isEmpty()) {
+                AtomicFiles.delete(file);
+            }
+        }
     }
 
     /// The ticket first, for a seed spore may have one too.

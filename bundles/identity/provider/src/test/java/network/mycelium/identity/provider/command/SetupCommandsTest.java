@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.identity.OwnerPolicy;
 import network.mycelium.identity.core.seed.SeedText;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.libp2p.Host;
@@ -35,7 +37,7 @@ class SetupCommandsTest {
             throw new IllegalStateException("The issuer is unreachable.");
         }));
         var host = Fakes.of(Host.class, Map.of("id", a -> Keys.envelopes(1).self()));
-        return new TestCommands(new SetupCommands(identity, host))
+        return new TestCommands(new SetupCommands(temp, identity, host))
                 .run("network", "join", "--ticket-file", file.toString())
                 .err();
     }
@@ -57,5 +59,20 @@ class SetupCommandsTest {
     void a_blank_file_has_no_ticket() throws IOException {
         assertThat(join("\n \n", "UTF-8")).startsWith("Missing ticket");
         assertThat(presented).isEmpty();
+    }
+
+    @Test
+    void the_policy_exists_before_the_join_and_is_gone_if_that_fails() {
+        List<Boolean> existed = new ArrayList<>();
+        var identity = Fakes.of(NetworkIdentity.class, Map.of("network", _ -> Optional.empty(), "join", _ -> {
+            existed.add(OwnerPolicy.read(temp).isPresent());
+            throw new IllegalStateException("The issuer is unreachable.");
+        }));
+        var host = Fakes.of(Host.class, Map.of("id", a -> Keys.envelopes(1).self()));
+
+        new TestCommands(new SetupCommands(temp, identity, host)).run("network", "join", TICKET, "--lend-only");
+
+        assertThat(existed).containsExactly(true);
+        assertThat(OwnerPolicy.read(temp)).isEmpty();
     }
 }

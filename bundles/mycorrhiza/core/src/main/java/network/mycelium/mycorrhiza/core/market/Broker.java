@@ -233,9 +233,11 @@ final class Broker {
                     new Kind(request.requester, request.jobKind),
                     kind -> skipped(offers, kind.requester(), kind.job()));
             List<PeerId> refusals = request.refusals.active();
-            if (!refusals.isEmpty()) {
+            List<PeerId> guests = node.unwantedGuests(request.request);
+            if (!refusals.isEmpty() || !guests.isEmpty()) {
                 providers = new HashSet<>(providers);
                 providers.addAll(refusals);
+                providers.addAll(guests);
             }
             return new WaitingRequest(request.key, request.requester, request.request, request.rankedSince, providers);
         };

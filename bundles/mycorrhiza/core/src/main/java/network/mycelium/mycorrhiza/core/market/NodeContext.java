@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.support.rate.TokenBucket;
 import network.mycelium.support.rate.TokenBuckets;
 
@@ -31,6 +34,7 @@ final class NodeContext {
     private final TokenBuckets<PeerId> verifications = new TokenBuckets<>(100, 5_000, TimeUnit.MILLISECONDS, 10_000);
     private Map<PeerId, MarketMember> members = Map.of();
     private List<PeerId> brokers = List.of();
+    private Set<PeerId> guests = Set.of();
     private final SequencedMap<PeerId, Long> departures = new LinkedHashMap<>();
 
     /// @param local handles the messages that this node sends to itself
@@ -66,7 +70,14 @@ final class NodeContext {
         members.keySet().forEach(member -> departures.putLast(member, now()));
         members = new LinkedHashMap<>();
         inBrokerOrder.forEach(member -> members.put(member.peer(), member));
-        brokers = members.keySet().stream().limit(BROKERS).toList();
+        guests = inBrokerOrder.stream()
+                .filter(MarketMember::guest)
+                .map(MarketMember::peer)
+                .collect(Collectors.toSet());
+        brokers = members.keySet().stream()
+                .filter(peer -> !isGuest(peer))
+                .limit(BROKERS)
+                .toList();
         members.keySet().forEach(departures::remove);
         while (departures.size() > WireValues.MAX_LIST) {
             departures.pollFirstEntry();
@@ -86,6 +97,17 @@ final class NodeContext {
 
     boolean isMember(PeerId peer) {
         return members.containsKey(peer);
+    }
+
+    boolean isGuest(PeerId peer) {
+        return guests.contains(peer);
+    }
+
+    /// The guests that a request does not name. It may be meant for a container, or trust its job's result.
+    List<PeerId> unwantedGuests(ResourceRequest request) {
+        return guests.stream()
+                .filter(guest -> !request.accepted().contains(guest))
+                .toList();
     }
 
     /// The broker, followed by the members that a requester tries if the broker ignores it.

@@ -202,6 +202,9 @@ final class Provider {
         if (!assignment.getJobKind().isEmpty() && !jobKinds.contains(assignment.getJobKind())) {
             return Optional.of("it runs no jobs of this kind");
         }
+        if (!assignment.getJobKind().isEmpty() && node.isGuest(requester)) {
+            return Optional.of("it runs no jobs of this kind for a guest");
+        }
         return node.isMember(requester) ? Optional.empty() : Optional.of("it cannot reach the requester");
     }
 

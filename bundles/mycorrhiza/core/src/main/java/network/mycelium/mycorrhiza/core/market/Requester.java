@@ -71,6 +71,10 @@ final class Requester implements HeldGrant.Listener {
 
     RequestStatus submit(ResourceRequest request, Optional<Job> job) throws MarketException {
         request.checkDeadline(node.timers.instant());
+        if (job.isPresent() && node.isGuest(node.self)) {
+            throw new MarketException(
+                    "A guest cannot have a provider's bundle run a job. Use `run` with a Wasm module.");
+        }
         var created = new OpenRequest(newId(), request, job, node.timers.instant());
         if (open.size() >= WireValues.MAX_LIST) {
             throw new MarketException("This node has 1,000 open requests, which is the limit. Wait, or cancel some.");
@@ -218,6 +222,7 @@ final class Requester implements HeldGrant.Listener {
         ResourceRequest request = waiting.request;
         Wire.Assignment assignment = reserved.getAssignment();
         return request.accepts(provider)
+                && !node.unwantedGuests(request).contains(provider)
                 && WireValues.read(assignment.getAmounts()).equals(request.amounts())
                 && assignment.getDuration() >= waiting.remaining()
                 && assignment.getJobKind().equals(waiting.jobKind())

@@ -43,6 +43,7 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
 
     MarketNode core;
     PeerId group;
+    boolean guest;
     Amounts capacity = Amounts.of(64, 65_536);
     Duration clockAhead = Duration.ZERO;
     long sentBytes;
@@ -138,7 +139,7 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
     }
 
     MarketMember asMember() {
-        return new MarketMember(peer, name, group);
+        return new MarketMember(peer, name, group, guest);
     }
 
     void restart() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.component.Director;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.Rendezvous;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.MarketMember;
@@ -35,9 +36,14 @@ record MarketMembers(List<MarketMember> order, boolean selfInMaintenance) {
         List<MarketMember> order = Rendezvous.order("market", roles.keySet()).stream()
                 .sorted(Comparator.comparing(peer -> !roles.get(peer).equals(BROKER)))
                 .flatMap(peer -> node.identity().member(PeerId.parse(peer)).stream())
-                .filter(member -> !member.revoked() && member.access().compareTo(Access.STANDARD) >= 0)
+                .filter(member -> !member.revoked()
+                        && (member.isGuest() || member.access().compareTo(Access.STANDARD) >= 0))
+                .sorted(Comparator.comparing(Member::isGuest))
                 .map(member -> new MarketMember(
-                        member.peer(), member.name(), groupByInviter ? member.issuer() : member.peer()))
+                        member.peer(),
+                        member.name(),
+                        groupByInviter ? member.issuer() : member.peer(),
+                        member.isGuest()))
                 .toList();
         return new MarketMembers(order, maintenance);
     }

@@ -73,12 +73,17 @@ final class MarketQueries {
     }
 
     AutoCloseable serve() {
-        var server = rpc.server((_, query) -> respond(query))
+        var server = rpc.server(
+                        (peer, query) -> query.hasView() || !services.identity().isGuest(peer)
+                                ? respond(query)
+                                : error("a guest may read only the offers and the queue"))
                 .limitStreamsPerPeer(8)
                 .limitBuffers(MAX_REPLY_BYTES, reply -> Math.min(MAX_REPLY_BYTES, reply.getSerializedSize()))
                 .onOversizedResponse(bytes -> error("the response has " + bytes + " bytes, which is above the limit"));
         return services.host().handle(PROTOCOL, stream -> {
-            services.identity().require(stream.peer(), Access.READ_ONLY);
+            if (!services.identity().isGuest(stream.peer())) {
+                services.identity().require(stream.peer(), Access.READ_ONLY);
+            }
             server.handle(stream);
         });
     }
@@ -167,7 +172,10 @@ final class MarketQueries {
         MarketMembers current = members.get();
         return current.contains(services.host().id())
                 ? driver.call(MarketNode::broker)
-                : current.order().stream().map(MarketMember::peer).findFirst();
+                : current.order().stream()
+                        .filter(member -> !member.guest())
+                        .map(MarketMember::peer)
+                        .findFirst();
     }
 
     BrokerView view() throws MarketException {

@@ -61,7 +61,7 @@ final class MarketTransport implements MarketPorts.Transport, AutoCloseable {
         this.lost = lost;
     }
 
-    /// Accepts the messages of members with standard access.
+    /// Accepts the messages of guests, and of members with standard access.
     AutoCloseable serve(NetworkIdentity identity, BiConsumer<PeerId, byte[]> receiver) {
         RequestServer<byte[], byte[]> server = rpc.server((peer, batch) -> {
                     messages(batch).forEach(message -> receiver.accept(peer, message));
@@ -70,7 +70,9 @@ final class MarketTransport implements MarketPorts.Transport, AutoCloseable {
                 .limitStreamsPerPeer(4)
                 .limitBuffers(4 * MAX_BATCH_BYTES, _ -> 0);
         return host.handle(PROTOCOL, stream -> {
-            identity.require(stream.peer(), Access.STANDARD);
+            if (!identity.isGuest(stream.peer())) {
+                identity.require(stream.peer(), Access.STANDARD);
+            }
             server.handle(stream);
         });
     }

@@ -236,7 +236,7 @@ public final class NodeMarket implements Market {
     private void requireAccess() throws MarketException {
         if (!members.contains(services.host().id())) {
             throw new MarketException(
-                    "This node may only view the market: sharing and requesting require standard access.");
+                    "This node may only view the market: sharing and requesting require standard access, or a guest's.");
         }
     }
 

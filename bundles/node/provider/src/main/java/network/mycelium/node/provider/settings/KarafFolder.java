@@ -24,7 +24,8 @@ import network.mycelium.node.text.TextFile;
 record KarafFolder(Path folder, UnaryOperator<String> properties) {
     private static final Logger LOG = System.getLogger(KarafFolder.class.getName());
     /// Components read these themselves.
-    private static final Set<String> OF_COMPONENTS = Set.of("authorized_keys", "container-logins", "container-paths");
+    private static final Set<String> OF_COMPONENTS =
+            Set.of("authorized_keys", "container-logins", "container-paths", "owner-policy");
     /// Meant as settings: in another case, with the suffix that an editor adds, or in Karaf's JSON format.
     private static final Pattern MISNAMED = Pattern.compile("(?i).*\\.(cfg|conf)(\\.txt)?|.+\\..+\\..+\\.json");
 

@@ -1,0 +1,107 @@
+package network.mycelium.component.director;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import network.mycelium.component.ComponentException;
+import network.mycelium.component.ComponentManager;
+import network.mycelium.component.Lease;
+import network.mycelium.identity.OwnerPolicy;
+import network.mycelium.identity.Statements;
+import network.mycelium.node.command.Access;
+import network.mycelium.node.health.HealthCheck;
+import network.mycelium.support.loop.ControlLoop;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.component.annotations.Activate;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Reference;
+
+/// On a member with an [OwnerPolicy], loads what lending requires, and shows the policy in `node health`.
+@Component(
+        immediate = true,
+        service = {},
+        reference = @Reference(name = "network", service = Statements.class))
+public final class LendingLoader implements HealthCheck {
+    /// `jobs` loads `wasm` for each task that requires it.
+    private static final List<String> COMPONENTS = List.of("market", "jobs");
+
+    private final Path home;
+    private final ComponentManager components;
+    private final Optional<OwnerPolicy> policy;
+    private final Optional<ServiceRegistration<HealthCheck>> check;
+    private final ControlLoop loop = ControlLoop.adaptive("lending-loader", Duration.ofMinutes(1), this::load);
+    private final Map<String, Lease> leases = new ConcurrentHashMap<>();
+    private volatile String failure = "";
+
+    @Activate
+    public LendingLoader(BundleContext context, @Reference ComponentManager components) {
+        this.components = components;
+        this.home = Path.of(context.getProperty("mycelium.home"));
+        this.policy = OwnerPolicy.read(home);
+        this.check = policy.map(_ -> context.registerService(HealthCheck.class, this, null));
+        if (policy.filter(OwnerPolicy::lends).isPresent()) {
+            loop.start();
+        }
+    }
+
+    private Duration load() throws ComponentException {
+        try {
+            for (String component : COMPONENTS) {
+                if (!leases.containsKey(component) && !loop.isClosed()) {
+                    leases.put(component, components.acquire(component, "owner's policy"));
+                }
+            }
+            failure = "";
+            return ControlLoop.UNTIL_WOKEN;
+        } catch (ComponentException e) {
+            failure = e.getMessage();
+            throw e;
+        } finally {
+            if (loop.isClosed()) {
+                leases.values().forEach(Lease::close);
+            }
+        }
+    }
+
+    @Override
+    public String name() {
+        return "policy";
+    }
+
+    @Override
+    public Finding look() {
+        OwnerPolicy rules = policy.orElseThrow();
+        String detail = "%s; directed components: %s; remote commands: %s"
+                .formatted(
+                        rules.lends() ? "lends capacity" : "set by the owner",
+                        rules.components().isEmpty() ? "none" : String.join(", ", rules.components()),
+                        rules.commands() == Access.READ_ONLY ? "read-only" : "none");
+        return new Finding(detail, problem(rules).stream().toList());
+    }
+
+    private Optional<Problem> problem(OwnerPolicy rules) {
+        if (!OwnerPolicy.read(home).equals(policy)) {
+            return Optional.of(new Problem(OwnerPolicy.FILE + " has changed", "run `node restart`"));
+        }
+        if (!rules.problem().isEmpty()) {
+            return Optional.of(new Problem(
+                    "%s permits nothing: %s".formatted(OwnerPolicy.FILE, rules.problem()),
+                    "fix the file, and run `node restart`"));
+        }
+        return Optional.of(failure)
+                .filter(why -> !why.isEmpty())
+                .map(why -> new Problem("this node cannot lend: " + why, "fix the cause; the node tries again"));
+    }
+
+    @Deactivate
+    void deactivate() {
+        check.ifPresent(ServiceRegistration::unregister);
+        loop.close();
+        leases.values().forEach(Lease::close);
+    }
+}
