@@ -7,7 +7,7 @@ import network.mycelium.node.command.Suggestions;
 /// The commands of a distribution's `mycelium` script. The script passes every other word on to the node, so the node
 /// answers their typos.
 final class ScriptCommands {
-    static final List<String> NAMES = List.of(("up status shell restore train init invite join sign verify-proof"
+    static final List<String> NAMES = List.of(("up status shell restore doctor train init invite join sign verify-proof"
                     + " deploy services scale logs exec undeploy run kubeconfig new dev sdk help version")
             .split(" "));
 
