@@ -5,12 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import network.mycelium.containers.images.model.DeniedException;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
-import network.mycelium.containers.images.registry.Registries;
 import network.mycelium.containers.images.store.ImageStore;
 
 /// Decides which image a tag means: an import on an operator's node, else what the registry says. If the registry
@@ -52,7 +52,7 @@ public final class TagResolver {
         try {
             current = fetcher.find(tag, registry);
         } catch (IOException e) {
-            if (Registries.isRefusal(e)) {
+            if (DeniedException.isIn(e)) {
                 throw unknown(tag, "%s refused: %s".formatted(tag.registry(), ImageFault.reason(e)));
             }
             return lastKnown(tag, known, e);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Origin;
+import network.mycelium.containers.images.model.DeniedException;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
@@ -115,11 +116,6 @@ public final class Registries implements Origin {
         }
     }
 
-    /// Whether a registry denied access. Unlike an outage, that does not pass.
-    public static boolean isRefusal(Throwable failure) {
-        return failure instanceof Web.DeniedException || (failure.getCause() != null && isRefusal(failure.getCause()));
-    }
-
     /// Whether a registry accepts credentials, as `docker login` asks.
     ///
     /// @throws IOException if it gives no answer
@@ -130,7 +126,7 @@ public final class Registries implements Origin {
                 throw answer.failure();
             }
             return true;
-        } catch (Web.DeniedException e) {
+        } catch (DeniedException e) {
             LOG.log(System.Logger.Level.DEBUG, "{0} refused the user {1}: {2}", host, login, e.getMessage());
             return false;
         }

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLHandshakeException;
+import network.mycelium.containers.images.model.DeniedException;
 
 /// Requests by the client that every Java has: `java.net.http` would be a module more in each node's runtime.
 /// Thread-safe.
@@ -38,15 +39,6 @@ final class Web {
     @FunctionalInterface
     interface Content {
         InputStream open() throws IOException;
-    }
-
-    /// A registry or its token service refused the credentials, or the lack of them.
-    static final class DeniedException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        DeniedException(String message) {
-            super(message);
-        }
     }
 
     /// What is sent with a request.
