@@ -78,7 +78,8 @@ class ImageHabitsTest {
                     spec.networkNamespace(Path.of("/proc", Long.toString(holder.pid()), "ns/net"));
                 }
                 assertThat(Lab.said(runtime, spec.build()))
-                        .startsWith("100\n200\nunlimited\nlistens\n0\t2147483647\n")
+                        .startsWith("100\n200\nunlimited\nlistens\n0\t%d\n"
+                                .formatted(isMapped ? (1 << 30) - 1 : Integer.MAX_VALUE))
                         .contains("size=8192k");
             }
         }

@@ -2,7 +2,6 @@ package network.mycelium.containers.runtime.cgroup;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The cgroup mounts of this host: version 2 in one tree, version 1 in one tree per controller, or both. Immutable.
 ///
 /// Groups are named as runc is told them, from the root: `/mycelium/web`.
 public final class Cgroups {
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
+    private static final List<String> LIMITING = List.of("cpu", "memory", "pids");
     private static final String SWAP = "memory.swap.max";
 
     /// @param controllers empty for version 2
@@ -83,9 +82,7 @@ public final class Cgroups {
     public List<String> missing() {
         Set<String> present = new HashSet<>();
         trees.forEach(tree -> present.addAll(unified ? enabled(tree) : tree.controllers()));
-        return Stream.of("cpu", "memory", "pids")
-                .filter(one -> !present.contains(one))
-                .toList();
+        return LIMITING.stream().filter(one -> !present.contains(one)).toList();
     }
 
     /// Says what is [#missing], and what to do.
@@ -105,8 +102,9 @@ public final class Cgroups {
             return List.of(Files.readString(tree.folder().resolve("cgroup.controllers"))
                     .strip()
                     .split(" "));
-        } catch (IOException e) {
-            throw new UncheckedIOException("Cannot read the cgroup controllers in " + tree.folder(), e);
+        } catch (IOException _) {
+            // No limit is dropped on a guess. runc reports one that it cannot apply.
+            return LIMITING;
         }
     }
 

@@ -30,6 +30,11 @@ public final class UserNamespace {
         return List.of(Map.of("containerID", 0, "hostID", ROOT, "size", SIZE));
     }
 
+    /// The host's ID of a container's user or group; the last of the range for one beyond it.
+    public static long onHost(long id) {
+        return ROOT + Math.min(id, SIZE - 1);
+    }
+
     public static Path layer(int index) {
         return STAGE.resolve("layer-" + index);
     }
