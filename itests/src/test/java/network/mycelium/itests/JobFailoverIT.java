@@ -48,6 +48,9 @@ class JobFailoverIT {
             direct(founder, "containers");
             deploy(network, "done", "\"job\": {}, \"command\": [\"true\"]", "180");
             network.awaitVoters(3);
+            assertThat(survivor.send("spore", "delete", "containers/jobs/", "--prefix")
+                            .err())
+                    .contains("records of workloads");
             deploy(network, "minutely", "\"job\": {\"schedule\": \"* * * * *\"}, \"command\": [\"true\"]", "180");
             deploy(network, "stuck", """
                     "job": {}, "command": ["sh", "-c", "echo begun; [ $MYCELIUM_NODE != %s ] || sleep 3600"]""".formatted(peer(founder)), "0");

@@ -145,9 +145,11 @@ class KubernetesComponentIT {
                 assertThat(value(viewer, MAPS + "/b")).isEqualTo("2");
 
                 String key = "kubernetes/configmaps/default/";
-                member.send("spore", "put", key + "a", object("a", "changed")).ok();
-                member.send("spore", "delete", key + "b").ok();
-                member.send("spore", "put", key + "c", object("c", "planted")).ok();
+                assertThat(member.send("spore", "delete", key + "b").err()).contains("records of workloads");
+                // These values are as unsigned as those that a malicious leader could write.
+                founder.send("spore", "put", key + "a", object("a", "changed")).ok();
+                founder.send("spore", "delete", key + "b").ok();
+                founder.send("spore", "put", key + "c", object("c", "planted")).ok();
                 await().untilAsserted(() ->
                         assertThat(founder.send("node", "health").err()).contains(key + "c is ignored"));
                 for (KubernetesClient client : List.of(operator, viewer)) {
@@ -157,7 +159,7 @@ class KubernetesComponentIT {
                 }
                 assertThat(TestNetwork.rows(founder, "kubernetes", "adopt", "--dry-run"))
                         .isEmpty();
-                member.send("spore", "delete", key + "c").ok();
+                founder.send("spore", "delete", key + "c").ok();
                 await().atMost(TestNetwork.SOON)
                         .until(() -> KubernetesAccess.status(member).getInt("ignored") == 0);
                 member.send("spore", "get", key + "b").ok();

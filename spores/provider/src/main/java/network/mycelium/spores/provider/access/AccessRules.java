@@ -69,7 +69,7 @@ public record AccessRules(List<Rule> rules) {
                 .anyMatch(all -> all.contains(range.from()) && range.to().compareTo(all.to()) <= 0);
     }
 
-    private static Stream<Range> ranges(String prefix) {
+    static Stream<Range> ranges(String prefix) {
         return NAMESPACES.stream().map(namespace -> Range.prefix(namespace + prefix));
     }
 

@@ -1,6 +1,9 @@
 package network.mycelium.spores.provider.access;
 
 import java.util.Optional;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
@@ -12,7 +15,29 @@ import network.mycelium.spores.provider.client.Pages;
 /// command, which may allow more than its caller has.
 ///
 /// @param access of the caller
-public record CallerRights(Coordination keys, Access access) {
+/// @param isOperator whether both the caller and its node have full access
+public record CallerRights(Coordination keys, Access access, boolean isOperator) {
+    /// For a caller that only reads.
+    public CallerRights(Coordination keys, Access access) {
+        this(keys, access, false);
+    }
+
+    /// @param node that runs the command
+    public static CallerRights of(Coordination keys, Access access, NetworkIdentity identity, PeerId node) {
+        return new CallerRights(keys, access, access == Access.FULL && certified(identity, node, node) == Access.FULL);
+    }
+
+    /// What a peer's certificate allows. A node that belongs to no network may do to itself what it wants.
+    public static Access certified(NetworkIdentity identity, PeerId self, PeerId peer) {
+        if (identity.network().isEmpty()) {
+            return peer.equals(self) ? Access.FULL : Access.RESTRICTED;
+        }
+        return identity.member(peer)
+                .filter(member -> !member.revoked())
+                .map(Member::access)
+                .orElse(Access.RESTRICTED);
+    }
+
     /// @param stale whether the rules may be read without a leader, as the keys will be
     /// @throws CoordinationException DENIED if the caller may not
     public void read(Range range, boolean stale) throws CoordinationException {
@@ -23,6 +48,9 @@ public record CallerRights(Coordination keys, Access access) {
 
     /// @throws CoordinationException DENIED if the caller may not
     public void run(Transaction transaction) throws CoordinationException {
+        if (!isOperator) {
+            refuse(WorkloadKeys.manualDenial(transaction));
+        }
         if (access == Access.FULL) {
             return;
         }

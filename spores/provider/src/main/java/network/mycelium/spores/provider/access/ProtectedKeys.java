@@ -13,6 +13,9 @@ import network.mycelium.spores.provider.fence.FenceKeys;
 
 /// What a node without full access may write to the keys that the component itself depends on.
 public final class ProtectedKeys {
+    /// The lock that voters take in turn during a rollout.
+    public static final String RESTART = "spores/restart";
+
     private ProtectedKeys() {}
 
     /// @param caller its peer id
@@ -29,6 +32,11 @@ public final class ProtectedKeys {
             if (SystemKeys.overlap(range, Range.prefix(AccessRules.MANAGERS))
                     && !(inGroup && isCompareAndSet(write, transaction))) {
                 return Optional.of("only the managers and operators write below managers/");
+            }
+            if (!inGroup
+                    && write instanceof Put
+                    && AccessRules.ranges(RESTART).anyMatch(all -> SystemKeys.overlap(all, range))) {
+                return Optional.of("only the group's members wait for a turn to restart");
             }
             if (SystemKeys.overlap(range, SystemKeys.ALL) && !isOwn(write, range, commit.session())) {
                 return Optional.of("only operators change the store's own keys, or another session's lock");

@@ -1,17 +1,25 @@
 package network.mycelium.spores.provider.client;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Transaction.Operation.Get;
+import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.provider.access.AccessRules;
 import network.mycelium.spores.provider.access.ProtectedKeys;
+import network.mycelium.spores.provider.access.Standing;
+import network.mycelium.spores.provider.access.WorkloadKeys;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Refusal;
+import network.mycelium.spores.provider.client.Request.Batch;
 import network.mycelium.spores.provider.client.Request.Poll;
 import network.mycelium.spores.provider.client.Request.Read;
 import network.mycelium.spores.provider.client.Request.Submit;
@@ -21,12 +29,30 @@ import network.mycelium.spores.provider.client.Request.Submit;
 ///
 /// @param caller its peer id
 /// @param inGroup whether it is a member of the group
-record Admission(String caller, Access access, boolean inGroup) {
+record Admission(String caller, Access access, boolean inGroup, WorkloadKeys workloads) {
     /// Bytes of results that sessions keep until their clients acknowledge them.
     static final long MAX_KEPT_RESULTS = 64 << 20;
 
     /// A smaller result is always kept, so that large ones never block fences.
     private static final long SMALL_RESULT = 4 << 10;
+
+    /// Looks up the caller's standings now, so that the group's thread never waits for another component.
+    static Admission of(
+            Request request, String caller, Access access, boolean inGroup, Function<String, Standing> standing) {
+        List<Command> commands = switch (request) {
+            case Submit submit -> List.of(submit.command());
+            case Batch batch -> batch.commands();
+            default -> List.of();
+        };
+        Map<String, Standing> standings = new HashMap<>();
+        for (Command command : commands) {
+            if (access != Access.FULL && command instanceof Commit commit) {
+                WorkloadKeys.instances(commit.transaction())
+                        .forEach(instance -> standings.computeIfAbsent(instance, standing));
+            }
+        }
+        return new Admission(caller, access, inGroup, new WorkloadKeys(caller, standings));
+    }
 
     /// Whether [#refusal] has anything to check.
     boolean concerns(Request request) {
@@ -64,7 +90,9 @@ record Admission(String caller, Access access, boolean inGroup) {
             case Read read -> rules.readDenial(access, read.range());
             case Poll poll -> rules.readDenial(access, poll.range());
             case Submit(Commit commit) ->
-                ProtectedKeys.denial(caller, inGroup, commit).or(() -> rules.denial(access, commit.transaction()));
+                ProtectedKeys.denial(caller, inGroup, commit)
+                        .or(() -> workloads.denial(store, commit))
+                        .or(() -> rules.denial(access, commit.transaction()));
             default -> Optional.empty();
         };
     }

@@ -3,11 +3,9 @@ package network.mycelium.spores.provider.client;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import network.mycelium.identity.Member;
+import network.mycelium.component.Director;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
-import network.mycelium.libp2p.PeerId;
-import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.CoordinationException.Kind;
@@ -19,6 +17,8 @@ import network.mycelium.spores.Watch;
 import network.mycelium.spores.core.store.Command.Advance;
 import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.Expiry;
+import network.mycelium.spores.provider.access.CallerRights;
+import network.mycelium.spores.provider.access.Standing;
 import network.mycelium.spores.provider.client.Answer.Found;
 import network.mycelium.spores.provider.client.Answer.Inspected;
 import network.mycelium.spores.provider.client.Request.Inspect;
@@ -55,8 +55,20 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
 
     @Activate
     public GroupCoordination(
-            @Reference Host host, @Reference PrimaryGroup primary, @Reference NetworkIdentity identity) {
-        this(host, primary, new Server(primary, peer -> access(identity, host, peer), identity::isCloned));
+            @Reference Host host,
+            @Reference PrimaryGroup primary,
+            @Reference NetworkIdentity identity,
+            @Reference Director director) {
+        this(
+                host,
+                primary,
+                new Server(
+                        primary,
+                        peer -> CallerRights.certified(identity, host.id(), peer),
+                        identity::isCloned,
+                        (peer, instance) -> identity.member(peer)
+                                .map(member -> Standing.of(director, member, instance))
+                                .orElse(Standing.EXCLUDED)));
     }
 
     /// @param server answers others, and this node where it is a member
@@ -84,17 +96,6 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
     void close() throws Exception {
         exact.close();
         offer.close();
-    }
-
-    /// A node that belongs to no network may do to itself what it wants.
-    private static Access access(NetworkIdentity identity, Host host, PeerId peer) {
-        if (identity.network().isEmpty()) {
-            return peer.equals(host.id()) ? Access.FULL : Access.RESTRICTED;
-        }
-        return identity.member(peer)
-                .filter(member -> !member.revoked())
-                .map(Member::access)
-                .orElse(Access.RESTRICTED);
     }
 
     Duration timeout() {

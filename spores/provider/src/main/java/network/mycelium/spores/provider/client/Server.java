@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import network.mycelium.libp2p.PeerId;
@@ -32,6 +33,7 @@ import network.mycelium.spores.core.store.Command.Elapsed;
 import network.mycelium.spores.core.store.Command.Open;
 import network.mycelium.spores.core.store.Command.Renew;
 import network.mycelium.spores.core.store.Result;
+import network.mycelium.spores.provider.access.Standing;
 import network.mycelium.spores.provider.client.Answer.Batched;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Changes;
@@ -83,6 +85,7 @@ final class Server implements ProtocolHandler, MetricSource {
     private final PrimaryGroup primary;
     private final Function<PeerId, Access> access;
     private final Predicate<PeerId> cloned;
+    private final BiFunction<PeerId, String, Standing> standing;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
     private final LargeEntries large = new LargeEntries(TIMEOUT);
     private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
@@ -95,7 +98,13 @@ final class Server implements ProtocolHandler, MetricSource {
 
     /// @param access what a peer's certificate allows; RESTRICTED if it has none
     /// @param cloned whether two running nodes have a peer's key
-    Server(PrimaryGroup primary, Function<PeerId, Access> access, Predicate<PeerId> cloned) {
+    /// @param standing of a peer towards the instance of a deployment
+    Server(
+            PrimaryGroup primary,
+            Function<PeerId, Access> access,
+            Predicate<PeerId> cloned,
+            BiFunction<PeerId, String, Standing> standing) {
+        this.standing = standing;
         this.primary = primary;
         this.access = access;
         this.cloned = cloned;
@@ -152,7 +161,7 @@ final class Server implements ProtocolHandler, MetricSource {
         String peer = caller.toString();
         boolean inGroup = has != Access.FULL
                 && status.configuration().members().stream().map(Peers::node).anyMatch(peer::equals);
-        var admission = new Admission(peer, has, inGroup);
+        var admission = Admission.of(request, peer, has, inGroup, instance -> standing.apply(caller, instance));
         try {
             return request instanceof Submit(Commit commit)
                     ? commit(admission, List.of(commit), group.get()).getFirst()

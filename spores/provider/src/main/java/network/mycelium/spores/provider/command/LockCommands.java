@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -50,9 +52,14 @@ public final class LockCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Coordination coordination;
 
-    /// @param identity ties the lifetime of these commands to that service
+    private final NetworkIdentity identity;
+    private final PeerId self;
+
     @Activate
-    public LockCommands(@Reference NetworkIdentity identity) {}
+    public LockCommands(@Reference NetworkIdentity identity, @Reference Host host) {
+        this.identity = identity;
+        this.self = host.id();
+    }
 
     @Override
     public CommandList commands() {
@@ -87,7 +94,7 @@ public final class LockCommands implements CommandGroup {
     }
 
     private CallerRights caller(Arguments a) {
-        return new CallerRights(NetworkIdentity.needed(coordination), a.access());
+        return CallerRights.of(NetworkIdentity.needed(coordination), a.access(), identity, self);
     }
 
     private static Object locks(CallerRights caller, String prefix) throws CoordinationException {

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;
@@ -50,9 +52,14 @@ public final class WriteCommands implements CommandGroup {
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Coordination coordination;
 
-    /// @param identity ties the lifetime of these commands to that service
+    private final NetworkIdentity identity;
+    private final PeerId self;
+
     @Activate
-    public WriteCommands(@Reference NetworkIdentity identity) {}
+    public WriteCommands(@Reference NetworkIdentity identity, @Reference Host host) {
+        this.identity = identity;
+        this.self = host.id();
+    }
 
     @Override
     public CommandList commands() {
@@ -94,7 +101,7 @@ public final class WriteCommands implements CommandGroup {
     }
 
     private CallerRights caller(Arguments a) {
-        return new CallerRights(NetworkIdentity.needed(coordination), a.access());
+        return CallerRights.of(NetworkIdentity.needed(coordination), a.access(), identity, self);
     }
 
     private static Outcome commit(CallerRights caller, Transaction transaction) throws CoordinationException {

@@ -15,6 +15,7 @@ import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.Lock;
 import network.mycelium.spores.Session;
+import network.mycelium.spores.provider.access.ProtectedKeys;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -27,7 +28,6 @@ public final class RestartGate implements RolloutGate {
     /// What stops this node's member when it is updated.
     private static final Set<String> STOPPING = Set.of("core", "spores");
 
-    private static final String TURN = "spores/restart";
     private static final Duration LIFE = Duration.ofSeconds(10);
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     /// Not asked for so long, the turn goes to the next.
@@ -94,7 +94,7 @@ public final class RestartGate implements RolloutGate {
 
     private void take() {
         try (Session session = store.open(LIFE);
-                Lock lock = session.lock(TURN, self, TIMEOUT)) {
+                Lock lock = session.lock(ProtectedKeys.RESTART, self, TIMEOUT)) {
             began(System.nanoTime());
             while (lock.isHeld() && isWanted()) {
                 Thread.sleep(Duration.ofMillis(500));

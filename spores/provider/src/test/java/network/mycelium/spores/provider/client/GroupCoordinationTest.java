@@ -28,6 +28,7 @@ import network.mycelium.spores.Transaction.Operation.Delete;
 import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Watch;
+import network.mycelium.spores.provider.access.Standing;
 import network.mycelium.spores.provider.raft.TestGroup;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +55,7 @@ class GroupCoordinationTest {
 
     /// On a node that need not be a member. Its requests are answered by all members.
     private Coordination on(int node) {
-        var server = new Server(group.seenBy(node), peer -> Access.STANDARD, _ -> false);
+        var server = new Server(group.seenBy(node), peer -> Access.STANDARD, _ -> false, (_, _) -> Standing.UNDEPLOYED);
         return new GroupCoordination(group.host(node), group.seenBy(node), server).within(LONG);
     }
 

@@ -19,6 +19,7 @@ import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Command.Open;
 import network.mycelium.spores.core.store.Result.Done;
+import network.mycelium.spores.provider.access.Standing;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.LargeEntries.BusyException;
 import network.mycelium.spores.provider.client.Request.Submit;
@@ -56,7 +57,8 @@ class LargeEntriesTest {
     @Test
     void a_small_write_waits_behind_only_one_of_several_large_ones(@TempDir Path folder) throws Exception {
         try (var group = new TestGroup(folder, 1)) {
-            var server = new Server(group.seenBy(group.leader()), _ -> Access.FULL, _ -> false);
+            var server = new Server(
+                    group.seenBy(group.leader()), _ -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED);
             long session = submit(server, new Open(600_000));
             long before = submit(server, put(session, 1, 1));
             var resume = new CompletableFuture<Boolean>();

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.wire.Delimited;
@@ -33,6 +34,8 @@ import network.mycelium.spores.core.store.Result.Refused;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.provider.access.AccessRules;
+import network.mycelium.spores.provider.access.Standing;
+import network.mycelium.spores.provider.access.WorkloadKeys;
 import network.mycelium.spores.provider.client.Answer.Batched;
 import network.mycelium.spores.provider.client.Answer.Changed;
 import network.mycelium.spores.provider.client.Answer.Elsewhere;
@@ -79,7 +82,8 @@ class ServerTest {
                     }
                     return Access.RESTRICTED;
                 },
-                _ -> false);
+                _ -> false,
+                (_, _) -> Standing.UNDEPLOYED);
         group.host(1).handle(Server.PROTOCOL, server);
     }
 
@@ -199,7 +203,7 @@ class ServerTest {
 
     @Test
     void a_node_that_has_no_part_in_the_group_says_so() throws Exception {
-        var outside = new Server(group.seenBy(READER), peer -> Access.FULL, _ -> false);
+        var outside = new Server(group.seenBy(READER), peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED);
         assertThat(outside.answer(TestGroup.id(1), new Inspect(true)))
                 .isInstanceOfSatisfying(
                         Elsewhere.class,
@@ -264,7 +268,7 @@ class ServerTest {
         var store = new Store(Store.Limits.DEFAULT);
         store.apply(new Open(1_000));
         store.apply(new Commit(1, 1, 1, Transaction.of(new Put("a", new byte[1 << 20], false))));
-        var admission = new Admission("peer", Access.FULL, false);
+        var admission = new Admission("peer", Access.FULL, false, new WorkloadKeys("peer", Map.of()));
         Transaction read = Transaction.of(new Get(Range.of("a"), 1));
         for (int number = 2; number < 65; number++) {
             var commit = new Commit(1, number, 1, read);

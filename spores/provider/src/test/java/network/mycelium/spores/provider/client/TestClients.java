@@ -4,6 +4,7 @@ import java.time.Duration;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
+import network.mycelium.spores.provider.access.Standing;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.raft.TestGroup;
 
@@ -14,12 +15,15 @@ public final class TestClients {
     /// The service on a node, which need not be a member. All nodes are operators'.
     public static GroupCoordination on(TestGroup group, int node) {
         return new GroupCoordination(
-                group.host(node), group.seenBy(node), new Server(group.seenBy(node), peer -> Access.FULL, _ -> false));
+                group.host(node),
+                group.seenBy(node),
+                new Server(group.seenBy(node), peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED));
     }
 
     /// The service on any host. All nodes are operators'.
     public static GroupCoordination on(Host host, PrimaryGroup group) {
-        return new GroupCoordination(host, group, new Server(group, peer -> Access.FULL, _ -> false));
+        return new GroupCoordination(
+                host, group, new Server(group, peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED));
     }
 
     /// On all members, and on a node that is none; with a time-out that suits a busy machine.

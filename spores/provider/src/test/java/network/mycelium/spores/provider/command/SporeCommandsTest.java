@@ -48,8 +48,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The commands as a shell gives them, on the only member of a group.
 class SporeCommandsTest {
-    private static final NetworkIdentity IDENTITY =
-            Fakes.of(NetworkIdentity.class, Map.of("member", peer -> Optional.empty(), "members", none -> List.of()));
+    private static final NetworkIdentity IDENTITY = Fakes.of(
+            NetworkIdentity.class,
+            Map.of(
+                    "network",
+                    none -> Optional.empty(),
+                    "member",
+                    peer -> Optional.empty(),
+                    "members",
+                    none -> List.of()));
 
     @TempDir
     Path folder;
@@ -66,9 +73,9 @@ class SporeCommandsTest {
         coordination = TestClients.on(group, 1);
         var reads = new KeyCommands(IDENTITY);
         reads.coordination = coordination;
-        var writes = new WriteCommands(IDENTITY);
+        var writes = new WriteCommands(IDENTITY, group.host(1));
         writes.coordination = coordination;
-        var locks = new LockCommands(IDENTITY);
+        var locks = new LockCommands(IDENTITY, group.host(1));
         locks.coordination = coordination;
         var rules = new AccessCommands(IDENTITY);
         rules.coordination = coordination;
@@ -381,6 +388,11 @@ class SporeCommandsTest {
         assertThat(as(Access.STANDARD, "spore", "delete", "managers/", "--prefix")
                         .err())
                 .contains("requires full");
+        assertThat(as(Access.STANDARD, "spore", "put", "containers/jobs/a/b", "1")
+                        .err())
+                .contains("records of workloads");
+        assertThat(as(Access.FULL, "spore", "put", "containers/jobs/a/b", "1").exit())
+                .isZero();
         assertThat(as(Access.STANDARD, "spore", "put", "app/a", "1").exit()).isZero();
         assertThat(run("spore", "restrict", "a", "--write", "read-only").exit()).isEqualTo(64);
 

@@ -11,7 +11,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
 
-/// This node's own copies of the records of its jobs. Every standard member can delete a record from the Raft store, or
+/// This node's own copies of the records of its jobs. The leader of the Raft store can lose a record, or
 /// put an old one back, and that must not run a job again. Thread-safe.
 record RecordCopies(Path directory) {
     private static final Logger LOG = System.getLogger(RecordCopies.class.getName());

@@ -20,7 +20,7 @@ import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Watch;
 
-/// The records of replicated volumes in the primary spore. Every standard member can write there, so each record is
+/// The records of replicated volumes in the primary spore. Any standard member may lead it, so each record is
 /// signed, and counts only if its signer may write to the volume. Thread-safe.
 ///
 /// @param service gives null while the component spores is not loaded

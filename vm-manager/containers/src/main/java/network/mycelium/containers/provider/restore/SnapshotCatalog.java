@@ -24,7 +24,7 @@ import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.support.json.Fields;
 
-/// The names of the snapshots of volumes, in the primary spore. Every standard member can write there, so the node that
+/// The names of the snapshots of volumes, in the primary spore. Any standard member can add one, so the node that
 /// took a snapshot signs its entry. Thread-safe.
 ///
 /// @param service gives null while the component spores is not loaded
