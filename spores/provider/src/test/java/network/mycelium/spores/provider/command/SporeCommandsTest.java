@@ -388,11 +388,9 @@ class SporeCommandsTest {
         assertThat(as(Access.STANDARD, "spore", "delete", "managers/", "--prefix")
                         .err())
                 .contains("requires full");
-        assertThat(as(Access.STANDARD, "spore", "put", "containers/jobs/a/b", "1")
-                        .err())
+        assertThat(as(Access.STANDARD, "spore", "delete", "containers/jobs/a").err())
                 .contains("records of workloads");
-        assertThat(as(Access.FULL, "spore", "put", "containers/jobs/a/b", "1").exit())
-                .isZero();
+        spore("spore", "put", "containers/jobs/a", "1");
         assertThat(as(Access.STANDARD, "spore", "put", "app/a", "1").exit()).isZero();
         assertThat(run("spore", "restrict", "a", "--write", "read-only").exit()).isEqualTo(64);
 

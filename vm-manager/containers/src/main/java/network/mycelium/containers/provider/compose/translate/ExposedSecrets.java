@@ -13,7 +13,7 @@ import network.mycelium.node.command.Secrets;
 public final class ExposedSecrets {
     private static final List<String> READABLE =
             List.of("command", "arguments", "health", "probes", "preStop", "labels");
-    /// Shorter values match by chance.
+    /// Shorter values also occur in harmless text.
     private static final int SHORTEST = 6;
 
     private ExposedSecrets() {}

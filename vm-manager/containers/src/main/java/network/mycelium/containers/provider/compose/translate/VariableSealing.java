@@ -190,7 +190,7 @@ public record VariableSealing(ValueNames values) {
         return changes;
     }
 
-    /// Earlier releases stored each variable that looked secret as a secret of its own. It stays until it is set anew.
+    /// Earlier releases stored each variable that looked secret as a secret of its own. It stays until it is set again.
     private List<Object> secrets(Map<String, Object> patch, Map<String, Object> current) {
         Map<String, Object> given = copy(patch.get(ENVIRONMENT));
         List<Object> secrets = new ArrayList<>(list(patch.get(SECRETS)));
