@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -22,6 +23,7 @@ public final class UserNamespace {
     public static final Path ROOT_MOUNT = Path.of("/sys/firmware");
 
     private static final int SIZE = 1 << 30;
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private UserNamespace() {}
 
@@ -63,8 +65,8 @@ public final class UserNamespace {
                 .redirectErrorStream(true)
                 .start();
         try {
-            String said = holder.inputReader().readLine();
-            if (!"".equals(said)) {
+            String said = FirstLine.of(holder, "unshare", TIMEOUT).orElse("unshare ended without a reason");
+            if (!said.isEmpty()) {
                 throw new IOException("this host does not permit user namespaces: " + said);
             }
             Path process = Path.of("/proc", Long.toString(holder.pid()));

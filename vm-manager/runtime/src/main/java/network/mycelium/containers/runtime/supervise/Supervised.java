@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import network.mycelium.containers.runtime.RuntimeFault;
+import network.mycelium.containers.runtime.namespace.FirstLine;
 import network.mycelium.containers.runtime.namespace.StagedMounts;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.FenceFile;
@@ -53,9 +54,9 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
         Process process = machine.supervisor("run", place.state(), ContainerPaths.layers(spec))
                 .redirectError(place.state().resolve("supervisor.log").toFile())
                 .start();
-        try (InputStream ready = process.getInputStream();
+        try (InputStream _ = process.getInputStream();
                 OutputStream proceed = process.getOutputStream()) {
-            if (ready.read() >= 0) {
+            if (FirstLine.of(process, "mount", LONGEST_START).isPresent()) {
                 StagedMounts.stage(spec, place.state(), process.pid());
                 proceed.write('\n');
             }
