@@ -73,7 +73,7 @@ public final class ReplicatedDevices implements Devices {
                     SparseFiles.copy(engine.disks().boot(unpacked).disk(), image);
                 }
             } else if (volume.source().equals(Volume.VM_UEFI)) {
-                SparseFiles.copy(Uefi.find().variables(), image);
+                Files.write(image, Uefi.find().firstVariables());
             }
             try (var file = new RandomAccessFile(image.toFile(), "rw")) {
                 if (file.length() > volume.mirroring().orElseThrow().bytes()) {

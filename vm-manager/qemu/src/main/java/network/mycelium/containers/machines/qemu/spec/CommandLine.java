@@ -96,7 +96,10 @@ public final class CommandLine {
     }
 
     private static void flash(List<String> words, Uefi uefi) {
-        words.addAll(List.of("-blockdev", "driver=file,node-name=code,read-only=on,filename=" + uefi.code()));
+        String code = uefi.isQcow2()
+                ? "driver=qcow2,node-name=code,read-only=on,file.driver=file,file.filename="
+                : "driver=file,node-name=code,read-only=on,filename=";
+        words.addAll(List.of("-blockdev", code + uefi.code()));
         nbd(words, "variables", Sockets.INSIDE.uefiVariables());
         words.addAll(List.of("-machine", "pflash0=code,pflash1=variables"));
     }
