@@ -58,6 +58,10 @@ public final class DeploymentDirectives {
 
     /// What is deployed, by the instances' names, in their order.
     public Map<String, Directive> all() {
+        return all(director);
+    }
+
+    static Map<String, Directive> all(Director director) {
         Map<String, Directive> all = new TreeMap<>();
         director.directives().stream()
                 .filter(each -> Directed.document(each).isPresent())

@@ -14,7 +14,6 @@ import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.Volume.Kind;
-import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.provider.volume.VolumeName;
 
@@ -111,8 +110,7 @@ record VolumeChanges(Director director, InstanceStates states) {
     }
 
     private boolean isMounted(VolumeName volume) {
-        return director.directives().stream()
-                .filter(one -> Directed.document(one).isPresent())
+        return DeploymentDirectives.all(director).values().stream()
                 .map(one -> DeploymentDirectives.document(one).deployment())
                 .anyMatch(one -> volume.in(one).isPresent());
     }

@@ -1,15 +1,6 @@
 package network.mycelium.containers.network.pump;
 
-import static java.lang.foreign.ValueLayout.ADDRESS;
-import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -21,17 +12,6 @@ import network.mycelium.containers.network.ServicePort.Protocol;
 ///
 /// Threading: thread-safe. The kernel responds during the request, so no call waits.
 public final class Conntrack implements AutoCloseable {
-    private static final MethodHandle SOCKET =
-            Kernel.call("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT));
-    private static final MethodHandle WRITE =
-            Kernel.call("write", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
-    private static final MethodHandle READ =
-            Kernel.call("read", FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG));
-
-    private static final int AF_NETLINK = 16;
-    private static final int NETLINK_NETFILTER = 12;
-    /// SOCK_RAW, SOCK_NONBLOCK and SOCK_CLOEXEC.
-    private static final int TYPE = 3 | 0x800 | 0x80000;
     private static final byte AF_INET = 2;
     private static final short CT_GET = 0x101;
     private static final short NLMSG_ERROR = 2;
@@ -50,15 +30,11 @@ public final class Conntrack implements AutoCloseable {
     private static final int SRC_PORT = 2;
     private static final int DST_PORT = 3;
 
-    private final Arena arena = Arena.ofAuto();
-    private final MemorySegment state = arena.allocate(Kernel.STATE);
-    private final MemorySegment buffer = arena.allocate(4096, 8);
-    private final int file;
+    private final Netlink socket;
     private boolean closed;
 
     public Conntrack() throws IOException {
-        file = (int) Kernel.make(
-                state, "socket", () -> (int) SOCKET.invokeExact(state, AF_NETLINK, TYPE, NETLINK_NETFILTER));
+        socket = Netlink.forRequests();
     }
 
     /// @param own where the client arrived
@@ -68,15 +44,11 @@ public final class Conntrack implements AutoCloseable {
         if (closed) {
             throw new IOException("The proxy has stopped");
         }
-        buffer.copyFrom(MemorySegment.ofArray(request(protocol, own, client)));
-        Kernel.make(state, "netlink", () -> (long) WRITE.invokeExact(state, file, buffer, (long) REQUEST));
-        long length =
-                Kernel.make(state, "netlink", () -> (long) READ.invokeExact(state, file, buffer, buffer.byteSize()));
-        if (length < HEADER) {
+        socket.send(request(protocol, own, client));
+        ByteBuffer response = ByteBuffer.wrap(socket.receive()).order(ByteOrder.nativeOrder());
+        if (response.limit() < HEADER) {
             throw new IOException("Connection tracking did not respond");
         }
-        ByteBuffer response =
-                ByteBuffer.wrap(buffer.asSlice(0, length).toArray(JAVA_BYTE)).order(ByteOrder.nativeOrder());
         if (response.getShort(4) == NLMSG_ERROR) {
             int error = -response.getInt(16);
             if (error == ENOENT) {
@@ -134,9 +106,7 @@ public final class Conntrack implements AutoCloseable {
     public synchronized void close() throws IOException {
         if (!closed) {
             closed = true;
-            try (var kernel = new Kernel()) {
-                kernel.close(file);
-            }
+            socket.close();
         }
     }
 }

@@ -13,9 +13,10 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.file.Path;
 
-/// The system calls for namespaces and detached mounts, by number, because older C libraries lack them. Thread-safe.
+/// The system calls for namespaces, mounts and confined paths, by number, because older C libraries lack them.
+/// Thread-safe.
 @SuppressWarnings("restricted")
-final class Linux {
+public final class Linux {
     /// A flag of [#change].
     static final long ID_MAPPED = 0x100000;
 
@@ -26,10 +27,12 @@ final class Linux {
     private static final long SETNS = AMD64 ? 308 : 268;
     private static final long OPEN_TREE = 428;
     private static final long MOVE_MOUNT = 429;
+    private static final long OPENAT2 = 437;
     private static final long MOUNT_SETATTR = 442;
 
     private static final long HERE = -100;
     private static final long CLOSE_ON_EXEC = 0x80000;
+    private static final long O_PATH = 0x200000;
     private static final long CLONE_FS = 0x200;
     private static final long CLONE_TREE = 1;
     private static final long RECURSIVE = 0x8000;
@@ -48,14 +51,38 @@ final class Linux {
                     Linker.Option.captureCallState("errno"));
 
     /// An open file descriptor.
-    record Descriptor(int number) implements AutoCloseable {
+    public record Descriptor(int number) implements AutoCloseable {
         @Override
         public void close() throws IOException {
             call("close", CLOSE, number);
         }
     }
 
+    /// The kernel refused a call.
+    public static final class ErrnoException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final int errno;
+
+        private ErrnoException(String call, int errno) {
+            super("%s failed with error %d".formatted(call, errno));
+            this.errno = errno;
+        }
+
+        public int errno() {
+            return errno;
+        }
+    }
+
     private Linux() {}
+
+    /// A handle of a file or directory that permits neither reading nor writing.
+    ///
+    /// @param resolve the `RESOLVE_` flags of `openat2`
+    public static Descriptor locate(Descriptor directory, String name, long resolve) throws IOException {
+        long[] how = {O_PATH | CLOSE_ON_EXEC, 0, resolve};
+        return new Descriptor(call("openat2 " + name, OPENAT2, directory.number, name, how, 3 * Long.BYTES));
+    }
 
     static Descriptor open(Path file) throws IOException {
         return new Descriptor(call("open " + file, OPENAT, HERE, file, CLOSE_ON_EXEC));
@@ -98,7 +125,7 @@ final class Linux {
             MemorySegment state = arena.allocate(STATE);
             long result = (long) SYSCALL.invokeExact(state, number, words[0], words[1], words[2], words[3], words[4]);
             if (result < 0) {
-                throw new IOException("%s failed with error %d".formatted(name, (int) ERROR.get(state, 0L)));
+                throw new ErrnoException(name, (int) ERROR.get(state, 0L));
             }
             return (int) result;
         } catch (IOException | RuntimeException | Error e) {

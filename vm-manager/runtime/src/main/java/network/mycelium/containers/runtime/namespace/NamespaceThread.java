@@ -37,7 +37,8 @@ public final class NamespaceThread {
         return result.get();
     }
 
-    /// The step is short, and its result would leak if an interrupt ended the wait.
+    /// The step is short, and its result would leak if an interrupt ended the wait. `Uninterruptible` would wake
+    /// the caller from inside the namespace, which a [Step] may not do.
     private static void join(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {

@@ -19,16 +19,22 @@ public record Commitment(Multihash hash) {
     private static final int DIGEST_BYTES = 32;
     private static final byte[] DOMAIN = "mycelium-job-commitment".getBytes(UTF_8);
 
-    /// Hashes the fields, each after its length in four bytes.
+    /// Hashes its arguments, each as a [#field].
     public static Commitment of(byte[] salt, PeerId runner, Cid job, Cid action, Outcome outcome) {
         var fields = new ByteArrayOutputStream();
         for (byte[] field :
                 List.of(DOMAIN, salt, runner.bytes(), job.bytes(), action.bytes(), BodyCodec.encode(outcome))) {
-            fields.writeBytes(
-                    ByteBuffer.allocate(Integer.BYTES).putInt(field.length).array());
-            fields.writeBytes(field);
+            fields.writeBytes(field(field));
         }
         return new Commitment(Multihash.digest(Multicodec.SHA2_256, fields.toByteArray()));
+    }
+
+    /// Bytes after their length in four bytes, so that no two lists of fields have the same hash.
+    public static byte[] field(byte[] bytes) {
+        return ByteBuffer.allocate(Integer.BYTES + bytes.length)
+                .putInt(bytes.length)
+                .put(bytes)
+                .array();
     }
 
     /// @throws IllegalArgumentException if the digest does not have 32 bytes

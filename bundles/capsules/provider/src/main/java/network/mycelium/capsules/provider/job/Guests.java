@@ -5,10 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,6 +15,8 @@ import java.util.TreeMap;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.core.job.Agreement;
+import network.mycelium.capsules.core.job.Commitment;
+import network.mycelium.files.Sha256;
 import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.ipfs.ExportSet;
@@ -81,17 +81,16 @@ final class Guests {
     }
 
     /// A hash that only someone with the whole program and inputs can compute. Without it, a guest could name any CID
-    /// as
-    /// an input, and read the content from the output.
+    /// as an input, and read the content from the output.
     static byte[] possession(ContentStore content, PeerId guest, TaskOrder order) throws IOException {
-        MessageDigest digest = sha256();
-        field(digest, "mycelium-job-possession".getBytes(UTF_8));
-        field(digest, guest.bytes());
+        MessageDigest digest = Sha256.start();
+        digest.update(Commitment.field("mycelium-job-possession".getBytes(UTF_8)));
+        digest.update(Commitment.field(guest.bytes()));
         for (Cid root : inputs(order)) {
             Deque<ContentStore.Entry> open = new ArrayDeque<>(List.of(content.stat(ContentTrees.path(root))));
             while (!open.isEmpty()) {
                 ContentStore.Entry entry = open.removeFirst();
-                field(digest, content.block(entry.cid()));
+                digest.update(Commitment.field(content.block(entry.cid())));
                 if (entry.type() == ContentStore.Entry.Type.DIRECTORY) {
                     open.addAll(content.list(ContentTrees.path(entry.cid())));
                 } else if (entry.type() == ContentStore.Entry.Type.FILE) {
@@ -102,18 +101,5 @@ final class Guests {
             }
         }
         return digest.digest();
-    }
-
-    private static void field(MessageDigest digest, byte[] bytes) {
-        digest.update(ByteBuffer.allocate(4).putInt(bytes.length).array());
-        digest.update(bytes);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("This Java runtime has no SHA-256", e);
-        }
     }
 }
