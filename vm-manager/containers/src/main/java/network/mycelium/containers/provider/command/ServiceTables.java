@@ -1,7 +1,6 @@
 package network.mycelium.containers.provider.command;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -66,7 +65,8 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
             if (problems.isEmpty()
                     && serving.size() < wanted
                     && !deployment.discovery().isService()) {
-                problems.addAll(ReportedProblems.unreported(awaited(directive, serving), nodes));
+                ReportedProblems.unreported(director, directive, nodesOfReady(serving))
+                        .forEach((node, why) -> problems.add(name(node) + ": " + why));
             }
             table.row(
                     deployment.instance(),
@@ -84,10 +84,8 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
         return table;
     }
 
-    private List<String> awaited(Directive directive, List<Replica> serving) {
-        Map<String, Integer> missing = new HashMap<>(director.replicas(directive));
-        serving.forEach(replica -> missing.merge(replica.node(), -1, Integer::sum));
-        return missing.keySet().stream().filter(node -> missing.get(node) > 0).toList();
+    private static List<String> nodesOfReady(List<Replica> replicas) {
+        return replicas.stream().filter(Replica::serving).map(Replica::node).toList();
     }
 
     /// Where clients find a deployment.
@@ -139,15 +137,11 @@ record ServiceTables(Director director, DeploymentDirectives directing, Services
     Table replicas(String instance) {
         Directive directive = directing.named(instance);
         Deployment deployment = DeploymentDirectives.document(directive).deployment();
-        Map<String, String> problems = new LinkedHashMap<>();
-        director.nodes()
-                .forEach(node -> ReportedProblems.on(node, directive)
-                        .reduce((one, other) -> one + "; " + other)
-                        .ifPresent(why -> problems.put(node.peer(), why)));
         List<Replica> replicas = services.all().stream()
                 .filter(view -> view.key().equals(deployment.key()))
                 .flatMap(view -> view.replicas().stream())
                 .toList();
+        Map<String, String> problems = ReportedProblems.byNode(director, directive, nodesOfReady(replicas));
         replicas.stream()
                 .map(Replica::node)
                 .filter(services.unreachable()::contains)

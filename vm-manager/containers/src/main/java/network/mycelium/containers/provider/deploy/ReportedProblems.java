@@ -1,13 +1,16 @@
 package network.mycelium.containers.provider.deploy;
 
-import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Ordinals;
+import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.directive.Directed;
 
 /// Why the replicas of a deployment are missing or not ready.
@@ -26,12 +29,33 @@ public final class ReportedProblems {
     /// The cause of missing replicas if nobody reports one. A node reports nothing about them before it runs
     /// containers.
     ///
-    /// @param awaited the peer IDs of the nodes that have fewer ready replicas than they should
-    public static List<String> unreported(Collection<String> awaited, List<NodeReport> nodes) {
-        return nodes.stream()
-                .filter(node -> awaited.contains(node.peer()))
-                .map(node -> node.name() + ": " + unreported(node))
-                .toList();
+    /// @param serving the node of each ready replica
+    /// @return by the peer IDs of the nodes that have fewer ready replicas than they should
+    public static Map<String, String> unreported(Director director, Directive directive, List<String> serving) {
+        Map<String, Integer> wanted = director.replicas(directive);
+        Map<String, String> causes = new LinkedHashMap<>();
+        director.nodes().stream()
+                .filter(node -> wanted.getOrDefault(node.peer(), 0) > Collections.frequency(serving, node.peer()))
+                .forEach(node -> causes.put(node.peer(), unreported(node)));
+        return causes;
+    }
+
+    /// What each node reports, by its peer ID; the result of [#unreported] if replicas are missing and none does.
+    public static Map<String, String> byNode(Director director, Directive directive, List<String> serving) {
+        Map<String, String> causes = new LinkedHashMap<>();
+        director.nodes()
+                .forEach(node -> on(node, directive)
+                        .reduce((one, other) -> one + "; " + other)
+                        .ifPresent(why -> causes.put(node.peer(), why)));
+        Deployment deployment = DeploymentDirectives.document(directive).deployment();
+        boolean isShort = deployment.replicas() == Deployment.EVERYWHERE || serving.size() < deployment.replicas();
+        if (causes.isEmpty()
+                && isShort
+                && deployment.job().isEmpty()
+                && !deployment.discovery().isService()) {
+            causes.putAll(unreported(director, directive, serving));
+        }
+        return causes;
     }
 
     private static String unreported(NodeReport node) {

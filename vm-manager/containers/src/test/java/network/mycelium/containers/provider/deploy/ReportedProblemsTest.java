@@ -6,8 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.Running;
+import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.document.Document;
+import network.mycelium.node.Fakes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,8 +25,23 @@ class ReportedProblemsTest {
     })
     void a_missing_replica_has_a_cause_although_its_node_reports_none(boolean alive, String state, String cause) {
         List<NodeReport> nodes = List.of(node("oak", alive, state), node("birch", true, "ACTIVE"));
+        Director director = Fakes.of(
+                Director.class,
+                Map.of(
+                        "nodes",
+                        _ -> nodes,
+                        "replicas",
+                        _ -> Map.of("oak", 1, "birch", 1),
+                        "directives",
+                        _ -> List.of()));
+        Directive web =
+                new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director).directive(Document.parse("""
+                        {"name": "web", "image": "nginx", "replicas": 2}"""));
 
-        assertThat(ReportedProblems.unreported(List.of("oak"), nodes)).containsExactly("oak: " + cause);
+        assertThat(ReportedProblems.unreported(director, web, List.of("birch"))).isEqualTo(Map.of("oak", cause));
+        assertThat(ReportedProblems.byNode(director, web, List.of("birch"))).isEqualTo(Map.of("oak", cause));
+        assertThat(ReportedProblems.byNode(director, web, List.of("birch", "oak")))
+                .isEmpty();
     }
 
     private static NodeReport node(String name, boolean alive, String state) {
