@@ -110,7 +110,7 @@ public final class ContainerDriver implements RuntimeDriver {
             Handed handed = ends.add(hand(deployment, id, changed));
             Attachment place = ends.add(parts.network()
                     .attach(id, ServiceAddresses.ofReplica(deployment, number).map(InetAddress::ofLiteral)));
-            firewall.admit(place, deployment, parts);
+            firewall.admit(place, deployment);
             ReplicaFiles files = ends.add(ReplicaFiles.of(engine.home(), id));
             List<Mount> common = new ArrayList<>(files.names(deployment, number, place, engine.domain()));
             common.addAll(handed.mounts());
@@ -249,6 +249,7 @@ public final class ContainerDriver implements RuntimeDriver {
                 throw new IOException(container.id() + " has lost its network");
             }
             ends.add(place);
+            firewall.admit(place, deployment);
             engine.adopted(container.id()).ifPresent(ends::add);
             if (container.state() == Container.State.ENDED) {
                 throw new IOException(container.id() + " exited with the node's process");

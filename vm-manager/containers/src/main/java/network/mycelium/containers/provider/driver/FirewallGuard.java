@@ -1,24 +1,27 @@
 package network.mycelium.containers.provider.driver;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.network.bridge.Attachment;
-import network.mycelium.containers.network.bridge.Confinement;
+import network.mycelium.containers.network.bridge.EgressPolicy;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.network.pump.FirewallEvents;
 import network.mycelium.containers.provider.Engine;
@@ -58,9 +61,8 @@ public final class FirewallGuard {
     private volatile Optional<FirewallEvents> events = Optional.empty();
     private volatile Optional<String> problem = Optional.empty();
 
-    // Guarded by this. Each is kept until it has stopped, which may be long after its deployment has gone.
+    // Guarded by this. A container is kept until it has stopped, which may be long after its deployment has gone.
     private final Map<String, String> containerNamespaces = new HashMap<>();
-    private final Map<InetAddress, String> vmNamespaces = new HashMap<>();
     private final Directed directed = new Directed();
     private boolean hasAdopted;
 
@@ -75,7 +77,15 @@ public final class FirewallGuard {
         this.tenants = tenants;
         this.director = director;
         this.machines = machines;
-        this.listening = statements.listen(_ -> loop.wake());
+        this.listening = statements.listen(statement -> {
+            if (affectsRules(statement.kind(), statement.key())) {
+                loop.wake();
+            }
+        });
+    }
+
+    static boolean affectsRules(String kind, String key) {
+        return kind.equals(Tenants.KIND) || (kind.equals("directive") && key.startsWith(Directed.COMPONENT + "/"));
     }
 
     @Activate
@@ -83,10 +93,27 @@ public final class FirewallGuard {
         loop.start();
     }
 
-    /// Applies the rules of its namespace to a container that is about to start.
-    synchronized void admit(Attachment place, Deployment deployment, Engine.Parts parts) throws IOException {
+    /// As [#admit(Deployment)], for a container that is about to start or to be adopted.
+    synchronized void admit(Attachment place, Deployment deployment) throws IOException {
         containerNamespaces.put(place.container(), deployment.namespace());
-        confine(parts);
+        admit(deployment);
+    }
+
+    /// Returns when the rules of a tenant's deployment are in force. Other deployments have none.
+    ///
+    /// @throws IOException if they cannot be loaded; the workload may not run then
+    void admit(Deployment deployment) throws IOException {
+        if (tenants.quota(deployment.namespace()).isEmpty()) {
+            return;
+        }
+        try {
+            enforce(engine.partsNow().orElseThrow(() -> new IOException("this node has no container network yet")));
+        } catch (IOException e) {
+            throw new IOException(
+                    "the firewall rules of the tenant %s cannot be loaded: %s"
+                            .formatted(deployment.namespace(), e.getMessage()),
+                    e);
+        }
     }
 
     private void pass() throws InterruptedException {
@@ -95,18 +122,19 @@ public final class FirewallGuard {
             if (events.isEmpty()) {
                 listen();
             }
-            confine(parts);
-            if (mayHaveChanged.getAndSet(false)
-                    || events.filter(FirewallEvents::isListening).isEmpty()) {
-                restore(parts.network());
-            }
-            parts.network().followForwarding();
+            enforce(parts);
             problem = Optional.empty();
         } catch (IOException e) {
-            mayHaveChanged.set(true);
             problem = Optional.of(e.getMessage());
         } catch (UnfitException e) {
             LOG.log(Level.DEBUG, "There is no firewall to keep: {0}", e.getMessage());
+        }
+    }
+
+    /// New rules that cannot be loaded do not keep the present ones from being restored.
+    private synchronized void enforce(Engine.Parts parts) throws IOException {
+        try (Closeable _ = () -> restore(parts.network())) {
+            confine(parts);
         }
     }
 
@@ -121,13 +149,21 @@ public final class FirewallGuard {
         }
     }
 
-    private static void restore(NodeNetwork network) throws IOException {
-        if (network.restoreRules()) {
-            LOG.log(Level.WARNING, "Another program changed the firewall rules of containers. They are restored.");
+    private void restore(NodeNetwork network) throws IOException {
+        boolean isDue = mayHaveChanged.getAndSet(false)
+                || events.filter(FirewallEvents::isListening).isEmpty();
+        try {
+            if (isDue && network.restoreRules()) {
+                LOG.log(Level.WARNING, "Another program changed the firewall rules of containers. They are restored.");
+            }
+            network.followForwarding();
+        } catch (IOException e) {
+            mayHaveChanged.set(true);
+            throw e;
         }
     }
 
-    private synchronized void confine(Engine.Parts parts) throws IOException {
+    private void confine(Engine.Parts parts) throws IOException {
         if (!hasAdopted) {
             parts.runtime().found().forEach(this::adopt);
             hasAdopted = true;
@@ -138,26 +174,23 @@ public final class FirewallGuard {
         Collection<Deployment> deployments = quotas.isEmpty()
                 ? List.of()
                 : directed.all(director.directives()).values();
-        vmNamespaces.keySet().retainAll(machines.connected());
+        Map<String, Set<InetAddress>> sources = new HashMap<>();
+        BiConsumer<String, InetAddress> add = (namespace, address) -> sources.computeIfAbsent(
+                        namespace, _ -> new TreeSet<>(Comparator.comparing(InetAddress::getHostAddress)))
+                .add(address);
+        containerNamespaces.forEach(
+                (id, namespace) -> add.accept(namespace, places.get(id).address()));
+        machines.connected().forEach(vm -> add.accept(vm.namespace(), vm.address()));
+        // The VMs of other nodes too, so that a failover need not wait for new rules.
         deployments.stream()
                 .filter(one -> one.machine().isPresent() && !one.address().isEmpty())
-                .forEach(one -> vmNamespaces.put(InetAddress.ofLiteral(one.address()), one.namespace()));
-        Map<InetAddress, String> sources = new TreeMap<>(Comparator.comparing(InetAddress::getHostAddress));
-        sources.putAll(vmNamespaces);
-        containerNamespaces.forEach(
-                (id, namespace) -> sources.put(places.get(id).address(), namespace));
+                .forEach(one -> add.accept(one.namespace(), InetAddress.ofLiteral(one.address())));
         var egress = new Egress(quotas, deployments);
-        List<Confinement> all = new ArrayList<>();
-        for (String tenant : quotas.keySet()) {
-            List<InetAddress> own = sources.keySet().stream()
-                    .filter(source -> sources.get(source).equals(tenant))
-                    .toList();
-            if (!own.isEmpty()) {
-                all.add(new Confinement(own, egress.of(tenant)));
-            }
-        }
-        machines.confine(all);
-        parts.network().confine(all);
+        parts.network()
+                .confine(quotas.keySet().stream()
+                        .filter(sources::containsKey)
+                        .map(tenant -> new EgressPolicy(List.copyOf(sources.get(tenant)), egress.of(tenant)))
+                        .toList());
     }
 
     private void adopt(Container container) {

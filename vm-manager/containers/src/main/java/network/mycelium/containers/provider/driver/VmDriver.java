@@ -49,6 +49,7 @@ public final class VmDriver implements RuntimeDriver {
     private final Claims claims;
     private final Director director;
     private final ReplicatedVolumes volumes;
+    private final FirewallGuard firewall;
 
     @Activate
     public VmDriver(
@@ -57,13 +58,15 @@ public final class VmDriver implements RuntimeDriver {
             @Reference Endophytes endophytes,
             @Reference Claims claims,
             @Reference ReplicatedVolumes volumes,
-            @Reference Director director) {
+            @Reference Director director,
+            @Reference FirewallGuard firewall) {
         this.containers = containers;
         this.engine = engine;
         this.endophytes = endophytes;
         this.claims = claims;
         this.volumes = volumes;
         this.director = director;
+        this.firewall = firewall;
     }
 
     @Override
@@ -81,6 +84,11 @@ public final class VmDriver implements RuntimeDriver {
         String document = context.document();
         Deployment deployment = Document.parse(document).deployment();
         ArchitectureCheck.require(deployment);
+        if (!endophytes.has(deployment.instance())) {
+            // Its connection checks again, but QEMU runs by then.
+            context.interruptibly(containers::parts);
+            firewall.admit(deployment);
+        }
         if (deployment.hasReplicatedVolume()) {
             return replicated(deployment, context);
         }
@@ -114,7 +122,7 @@ public final class VmDriver implements RuntimeDriver {
             AttachedVolumes disks = ends.add(context.interruptibly(
                     () -> volumes.attachDevices(deployment, fence, ReplicatedDevices.content(engine, spec))));
             WantedVm plain = wanted(deployment, context.document());
-            var wanted = new WantedVm(deployment, plain.token(), plain.shape(), disks.devices());
+            var wanted = new WantedVm(deployment, plain.token(), plain.shape(), plain.admission(), disks.devices());
             Machine machine = context.interruptibly(() -> {
                 engine.prepare(spec);
                 return engine.start(spec, wanted);
@@ -278,11 +286,19 @@ public final class VmDriver implements RuntimeDriver {
     private WantedVm wanted(Deployment deployment, String document) throws IOException {
         Path fence = claims.fenceFile(deployment).orElseThrow();
         long token = claims.fence(deployment).map(Fence::token).orElse(0L);
-        return new WantedVm(deployment, () -> token, container -> shape(container, deployment, document, fence));
+        return new WantedVm(
+                deployment,
+                () -> token,
+                container -> shape(container, deployment, document, fence),
+                () -> firewall.admit(deployment));
     }
 
-    private static WantedVm wanted(Endophyte here, Deployment deployment, String document) {
-        return new WantedVm(deployment, here::token, container -> shape(container, deployment, document, here.fence()));
+    private WantedVm wanted(Endophyte here, Deployment deployment, String document) {
+        return new WantedVm(
+                deployment,
+                here::token,
+                container -> shape(container, deployment, document, here.fence()),
+                () -> firewall.admit(deployment));
     }
 
     private static void shape(Builder container, Deployment deployment, String document, Path fence) {

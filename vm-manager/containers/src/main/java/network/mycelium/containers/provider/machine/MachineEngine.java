@@ -163,7 +163,7 @@ public final class MachineEngine implements Host {
     }
 
     private <T> T launch(WantedVm how, StoredDisk disk, Launcher<T> launcher) throws IOException {
-        var attachment = new Attachment(how.claim(), disk, how.diskBytes(), how.dataDisks(), false, how.token());
+        var attachment = new Attachment(how, disk, how.diskBytes(), how.dataDisks(), false);
         return launch(new Launch(how, Optional.of(attachment)), launcher);
     }
 
@@ -320,7 +320,7 @@ public final class MachineEngine implements Host {
             Machines qemu = machines();
             long bytes = origin.get(NodeDevices.BYTES) instanceof Long size ? size : how.diskBytes();
             StoredDisk copy = disks.ownership().beginCopy(how.claim(), source);
-            var attachment = new Attachment(how.claim(), copy, bytes, NodeDevices.further(origin), true, how.token());
+            var attachment = new Attachment(how, copy, bytes, NodeDevices.further(origin), true);
             return launch(new Launch(how, Optional.of(attachment)), () -> qemu.standby(spec.name(), description));
         } catch (UnfitException e) {
             throw new IOException(e.getMessage(), e);
@@ -365,8 +365,7 @@ public final class MachineEngine implements Host {
                 .orElseThrow(() -> new IOException("The VM %s is not placed on this node".formatted(spec.name())));
         Deployment deployment = launch.how().deployment();
         Lease lease = network.lease(spec.mac(), InetAddress.ofLiteral(deployment.address()), deployment.name());
-        NodeDevices.Cable cable =
-                token -> network.connect(sockets.network(), lease, token, deployment.uid(), description);
+        NodeDevices.Cable cable = token -> network.connect(sockets.network(), lease, token, launch.how(), description);
         Runnable released = () -> forget(spec.name());
         return launch.attachment().isEmpty()
                 ? new ReplicatedDevices(sockets, spec.hardware(), boot, launch.how(), cable, released)

@@ -22,7 +22,6 @@ import network.mycelium.containers.machines.link.Overlay;
 import network.mycelium.containers.machines.link.Route;
 import network.mycelium.containers.machines.link.Tun;
 import network.mycelium.containers.machines.qemu.spec.Description;
-import network.mycelium.containers.network.bridge.Confinement;
 import network.mycelium.containers.network.bridge.MachineRoutes;
 import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
@@ -55,6 +54,9 @@ public final class MachineNetwork {
     private static final String HYPERVISOR = "hypervisor";
     private static final int MTU = 1500;
 
+    /// A VM on this node's network.
+    public record Connected(InetAddress address, String namespace) {}
+
     private record Open(InetAddress own, Overlay overlay, MachineRoutes routes, Registration told) {}
 
     private final Engine engine;
@@ -64,12 +66,11 @@ public final class MachineNetwork {
     /// Null while the network has no machine. Changed with the lock of this.
     private volatile Open open;
 
-    /// Addresses of the machines that are connected here. Guarded by this, as what follows.
-    private final List<InetAddress> plugs = new ArrayList<>();
+    /// The VMs that are connected here, or about to be. Guarded by this, as what follows.
+    private final List<Connected> plugs = new ArrayList<>();
 
     private Set<InetAddress> machines = Set.of();
     private volatile Map<InetAddress, Route> ways = Map.of();
-    private volatile List<Confinement> confined = List.of();
 
     /// Where VMs went from this node, until the service directory knows it too.
     private final Map<InetAddress, Route> forwarded = new ConcurrentHashMap<>();
@@ -83,13 +84,13 @@ public final class MachineNetwork {
 
     /// A machine that is connected here.
     final class Plug implements AutoCloseable {
-        private final Lease lease;
+        private final Connected vm;
         private final GuestLink link;
         private final Map<String, String> runs;
         private Registration told;
 
-        private Plug(Lease lease, GuestLink link, Map<String, String> runs) {
-            this.lease = lease;
+        private Plug(Connected vm, GuestLink link, Map<String, String> runs) {
+            this.vm = vm;
             this.link = link;
             this.runs = runs;
         }
@@ -101,7 +102,7 @@ public final class MachineNetwork {
         /// The machine runs here from now on: all nodes are told.
         synchronized void tell() {
             if (told == null) {
-                told = directory.register(new Service(service(lease.address()), Overlay.PROTOCOL, runs));
+                told = directory.register(new Service(service(vm.address()), Overlay.PROTOCOL, runs));
             }
         }
 
@@ -109,7 +110,7 @@ public final class MachineNetwork {
         void forward(String node) {
             Open now = open;
             if (now != null) {
-                forwarded.put(lease.address(), new Route.Node(node));
+                forwarded.put(vm.address(), new Route.Node(node));
                 now.overlay().disconnect(link);
             }
         }
@@ -120,7 +121,7 @@ public final class MachineNetwork {
                 told.close();
             }
             link.close();
-            unplugged(lease.address());
+            unplugged(vm);
         }
     }
 
@@ -150,29 +151,40 @@ public final class MachineNetwork {
         return new Lease(card, address, settings.services().prefix(), router, router, hostName, MTU);
     }
 
+    /// Connects a VM once its firewall rules are in force. It counts as [#connected] before, so that they stay.
+    ///
     /// @param socket where its QEMU listens, now or later
     /// @param token of two nodes that say that they run it, the one with the greater token does
-    /// @param uid of its deployment
-    synchronized Plug connect(Path socket, Lease lease, long token, String uid, Description description)
-            throws IOException {
-        open();
-        Plug plug = new Plug(
-                lease,
-                open.overlay().connect(socket, lease),
-                Map.of(
-                        TOKEN,
-                        Long.toString(token),
-                        UID,
-                        uid,
-                        HYPERVISOR,
-                        description.accelerator() + "/" + description.machine()));
-        plugs.add(lease.address());
-        forwarded.remove(lease.address());
-        return plug;
+    Plug connect(Path socket, Lease lease, long token, WantedVm how, Description description) throws IOException {
+        var vm = new Connected(lease.address(), how.deployment().namespace());
+        Map<String, String> runs = Map.of(
+                TOKEN,
+                Long.toString(token),
+                UID,
+                how.deployment().uid(),
+                HYPERVISOR,
+                description.accelerator() + "/" + description.machine());
+        synchronized (this) {
+            plugs.add(vm);
+        }
+        try {
+            how.admission().require();
+            return new Plug(vm, link(socket, lease), runs);
+        } catch (IOException | RuntimeException e) {
+            unplugged(vm);
+            throw e;
+        }
     }
 
-    private synchronized void unplugged(InetAddress machine) {
-        plugs.remove(machine);
+    private synchronized GuestLink link(Path socket, Lease lease) throws IOException {
+        open();
+        GuestLink link = open.overlay().connect(socket, lease);
+        forwarded.remove(lease.address());
+        return link;
+    }
+
+    private synchronized void unplugged(Connected vm) {
+        plugs.remove(vm);
     }
 
     /// Leads to these machines, wherever they run, and to no others. To be called whenever something may have changed.
@@ -181,7 +193,7 @@ public final class MachineNetwork {
     public synchronized void look(Set<InetAddress> directed) throws IOException {
         // A withdrawn VM stays reachable until it has stopped. Otherwise its health checks would fail and restart it.
         Set<InetAddress> wanted = new HashSet<>(directed);
-        wanted.addAll(plugs);
+        plugs.forEach(vm -> wanted.add(vm.address()));
         if (wanted.isEmpty()) {
             if (open != null) {
                 // Their addresses may be those of containers from now on.
@@ -210,19 +222,8 @@ public final class MachineNetwork {
         }
     }
 
-    /// The addresses of the VMs that are connected here.
-    public synchronized Set<InetAddress> connected() {
-        return Set.copyOf(plugs);
-    }
-
-    public void confine(List<Confinement> all) {
-        confined = all;
-    }
-
-    /// The firewall of another node lets only responses reach that node's address.
-    private boolean isForbidden(InetAddress source, InetAddress destination) {
-        return !NetworkSettings.NODES.contains(destination)
-                && confined.stream().anyMatch(one -> one.forbids(source, destination));
+    public synchronized List<Connected> connected() {
+        return List.copyOf(plugs);
     }
 
     private Route route(InetAddress address) {
@@ -277,7 +278,8 @@ public final class MachineNetwork {
         try {
             MachineRoutes routes = network.machines(own, MTU);
             Overlay overlay = Overlay.start(tun, own, this::route, this::stream);
-            overlay.forbid(this::isForbidden);
+            // The firewall of another node lets only responses reach that node's address.
+            overlay.forbid((source, to) -> !NetworkSettings.NODES.contains(to) && network.forbids(source, to));
             Registration told =
                     directory.register(new Service(NODES, Overlay.PROTOCOL, Map.of(ADDRESS, own.getHostAddress())));
             open = new Open(own, overlay, routes, told);

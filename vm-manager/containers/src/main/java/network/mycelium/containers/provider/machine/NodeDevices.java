@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
 import network.mycelium.containers.machines.disk.Disk;
 import network.mycelium.containers.machines.disk.DiskServer;
 import network.mycelium.containers.machines.disk.DiskSet;
@@ -45,14 +45,11 @@ final class NodeDevices implements Devices {
     /// @param bytes its size at least
     /// @param further the least sizes of its further disks, by name
     /// @param isStandby whether it receives the disk from another node
-    /// @param token gives the fencing token when the VM begins to run
-    record Attachment(
-            Claim claim,
-            StoredDisk disk,
-            long bytes,
-            Map<String, Long> further,
-            boolean isStandby,
-            LongSupplier token) {}
+    record Attachment(WantedVm vm, StoredDisk disk, long bytes, Map<String, Long> further, boolean isStandby) {
+        Claim claim() {
+            return vm.claim();
+        }
+    }
 
     private final DiskOwnership ownership;
     private final Attachment attachment;
@@ -120,6 +117,11 @@ final class NodeDevices implements Devices {
     @Override
     public DiskSet disk() {
         return disk;
+    }
+
+    /// How long the guest may take to shut down.
+    Duration stopTimeout() {
+        return Duration.ofSeconds(attachment.vm().deployment().program().stopSeconds());
     }
 
     StoredDisk stored() {
@@ -224,7 +226,7 @@ final class NodeDevices implements Devices {
     @Override
     public synchronized void runs() throws IOException {
         if (plug == null) {
-            long token = attachment.token().getAsLong();
+            long token = attachment.vm().token().getAsLong();
             stored = attachment.isStandby()
                     ? ownership.takeOver(attachment.claim(), stored, disk::flush, token)
                     : ownership.start(attachment.claim(), stored, disk::flush);

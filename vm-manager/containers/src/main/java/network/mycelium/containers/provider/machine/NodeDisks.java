@@ -39,7 +39,8 @@ import org.osgi.service.component.annotations.Reference;
 /// Attaches, exports and deletes the VM disks of this node. Thread-safe.
 @Component(service = NodeDisks.class)
 public final class NodeDisks {
-    private static final Duration STOPPING = Duration.ofSeconds(20);
+    /// For an undeployment to reach a VM, and for its removal.
+    private static final Duration MARGIN = Duration.ofSeconds(20);
 
     private static final Logger LOG = System.getLogger(NodeDisks.class.getName());
 
@@ -185,7 +186,7 @@ public final class NodeDisks {
         String name = parts.length == 2 ? parts[1] : "";
         String machine = machine(deployment);
         StoredDisk disk = find(machine, id);
-        awaitStop(deployment, disk);
+        awaitStop(deployment, machine, disk);
         try (Unpacked image = unpack(image(deployment, id))) {
             Path base = boot(image).disk();
             Optional<NodeDevices> devices =
@@ -228,10 +229,11 @@ public final class NodeDisks {
                 .anyMatch(directive -> directive.key().equals(key));
     }
 
-    /// A guest takes some seconds to shut down after `undeploy`.
-    private void awaitStop(String deployment, StoredDisk disk) throws IOException {
+    /// A guest has its `stopSeconds` to shut down after `undeploy`.
+    private void awaitStop(String deployment, String machine, StoredDisk disk) throws IOException {
         if (!isDeployed(deployment)) {
-            store().awaitUnused(disk, ProgressDeadline.loadAdjusted(STOPPING));
+            Duration stopping = attached(machine).map(NodeDevices::stopTimeout).orElse(Duration.ZERO);
+            store().awaitUnused(disk, ProgressDeadline.loadAdjusted(stopping.plus(MARGIN)));
         }
     }
 
@@ -246,7 +248,7 @@ public final class NodeDisks {
         if (isCurrent && isDeployed(deployment)) {
             throw new IOException("it is the current disk of %s; undeploy or reset the VM first".formatted(deployment));
         }
-        awaitStop(deployment, disk);
+        awaitStop(deployment, machine, disk);
         store().delete(disk);
         if (isCurrent) {
             ownership.states().discard(key);

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.machine;
 
+import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -15,10 +16,19 @@ import network.mycelium.containers.runtime.spec.Builder;
 /// @param shape what its container is beside that
 /// @param replicated its disks by their sources, if they are replicated volumes
 public record WantedVm(
-        Deployment deployment, LongSupplier token, Consumer<Builder> shape, Map<String, BlockDevice> replicated) {
+        Deployment deployment,
+        LongSupplier token,
+        Consumer<Builder> shape,
+        Admission admission,
+        Map<String, BlockDevice> replicated) {
+    /// Puts the firewall rules of a VM in force, just before it is connected.
+    public interface Admission {
+        void require() throws IOException;
+    }
+
     /// With disks on this node.
-    public WantedVm(Deployment deployment, LongSupplier token, Consumer<Builder> shape) {
-        this(deployment, token, shape, Map.of());
+    public WantedVm(Deployment deployment, LongSupplier token, Consumer<Builder> shape, Admission admission) {
+        this(deployment, token, shape, admission, Map.of());
     }
 
     Claim claim() {

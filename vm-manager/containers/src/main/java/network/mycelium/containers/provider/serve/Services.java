@@ -20,6 +20,7 @@ import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.network.ServiceView;
 import network.mycelium.containers.network.bridge.NodeNetwork;
+import network.mycelium.containers.network.bridge.Subnet;
 import network.mycelium.containers.network.dns.Dns;
 import network.mycelium.containers.network.dns.DnsSettings;
 import network.mycelium.containers.network.endpoint.EndpointSettings;
@@ -133,17 +134,17 @@ public final class Services {
 
     private void run() {
         try {
-            Optional<InetAddress> gateway = gateway();
+            Optional<NodeNetwork> network = network();
             String named = "";
             while (true) {
-                if (gateway.isPresent() && !named.equals(domain)) {
+                if (network.isPresent() && !named.equals(domain)) {
                     named = domain;
                     names.ifPresent(Services::close);
-                    names = names(gateway.get(), named);
+                    names = names(network.get(), named);
                     name(all());
                 }
                 try {
-                    refresh(gateway.isPresent());
+                    refresh(network.isPresent());
                 } catch (RuntimeException e) {
                     LOG.log(Level.WARNING, "Services were not updated", e);
                 }
@@ -161,12 +162,12 @@ public final class Services {
     /// Once it is there the addresses are this machine's own.
     ///
     /// @return empty if this node runs no containers: it knows the services then, and has none of their addresses
-    private Optional<InetAddress> gateway() throws InterruptedException {
+    private Optional<NodeNetwork> network() throws InterruptedException {
         try {
             NodeNetwork network = engine.parts().network();
             endpoints.identify(network::replica);
             serveAnyPort(network);
-            return Optional.of(network.gateway());
+            return Optional.of(network);
         } catch (UnfitException e) {
             LOG.log(Level.WARNING, "Services are unreachable from this node: {0}", e.getMessage());
             return Optional.empty();
@@ -267,10 +268,13 @@ public final class Services {
     }
 
     /// Containers ask for names at their gateway. Without that they reach services by their addresses alone.
-    private Optional<Dns> names(InetAddress gateway, String ending) {
+    private Optional<Dns> names(NodeNetwork network, String ending) {
         namesProblem = Optional.empty();
         try {
-            return Optional.of(new Dns(DnsSettings.of(gateway, ending)));
+            var dns = new Dns(DnsSettings.of(network.gateway(), ending));
+            Subnet services = engine.network().services();
+            dns.hide((client, address) -> services.contains(address) && network.forbids(client, address));
+            return Optional.of(dns);
         } catch (IOException | IllegalArgumentException e) {
             namesProblem = Optional.of(e.getMessage());
             LOG.log(Level.WARNING, "DNS is unavailable to this node''s containers: {0}", e.getMessage());

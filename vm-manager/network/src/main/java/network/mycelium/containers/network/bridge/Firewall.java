@@ -1,6 +1,7 @@
 package network.mycelium.containers.network.bridge;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +20,24 @@ final class Firewall {
     private boolean isRouter;
     private boolean hasDocker;
 
+    /// The addresses of the containers of an earlier process.
+    private List<InetAddress> found = List.of();
+
     /// The node's tables, as `nft` listed them after they were loaded.
     private String loaded = "";
 
+    private String loadedTenants = "";
+
     /// @param confined empty until it is known; the rules of an earlier process hold meanwhile
-    private record Wanted(NetworkSettings settings, String redirection, Optional<List<Confinement>> confined) {}
+    private record Wanted(NetworkSettings settings, String redirection, Optional<List<EgressPolicy>> confined) {
+        Wanted confining(List<EgressPolicy> all) {
+            return new Wanted(settings, redirection, Optional.of(List.copyOf(all)));
+        }
+
+        boolean hasTenants() {
+            return confined.filter(all -> !all.isEmpty()).isPresent();
+        }
+    }
 
     /// @param known the commands that admit the present containers
     Firewall(Tools tools, Rules rules, Subnet range, NetworkSettings settings, Supplier<String> known) {
@@ -36,8 +50,20 @@ final class Firewall {
         this.wanted = new Wanted(settings, "", Optional.empty());
     }
 
-    void load() throws IOException {
+    /// @param running the addresses of the containers of an earlier process
+    void start(List<InetAddress> running) throws IOException {
+        found = List.copyOf(running);
+        if (!found.isEmpty() && !rules.areAmong(ruleset())) {
+            confineUnknown();
+        }
         load(wanted);
+    }
+
+    /// The rules that told which containers are tenants' are gone, so all are confined until that is known again.
+    private void confineUnknown() {
+        if (wanted.confined.isEmpty() && !found.isEmpty()) {
+            wanted = wanted.confining(List.of(new EgressPolicy(found, List.of())));
+        }
     }
 
     /// Replaces all rules in one transaction, and only then forwards.
@@ -52,7 +78,9 @@ final class Firewall {
                         .orElse(""));
         wanted = next;
         isRouter = routes;
-        loaded = rules.ownOf(ruleset());
+        String ruleset = ruleset();
+        loaded = rules.ownOf(ruleset);
+        loadedTenants = rules.tenantsOf(ruleset);
         forwarding.enable();
     }
 
@@ -64,12 +92,14 @@ final class Firewall {
         change(new Wanted(wanted.settings, rules.redirection(wanted.settings.services(), proxy), wanted.confined));
     }
 
-    void confine(List<Confinement> all) throws IOException {
-        var next = new Wanted(wanted.settings, wanted.redirection, Optional.of(List.copyOf(all)));
-        if (all.isEmpty() && !rules.hasTenants(loaded)) {
-            wanted = next;
+    /// Replaces only the table of tenants.
+    void confine(List<EgressPolicy> all) throws IOException {
+        Wanted next = wanted.confining(all);
+        if (!next.equals(wanted) && (next.hasTenants() || !loadedTenants.isEmpty())) {
+            tools.nft(rules.tenants(range, next.settings, all));
+            loadedTenants = rules.tenantsOf(ruleset());
         }
-        change(next);
+        wanted = next;
     }
 
     private void change(Wanted next) throws IOException {
@@ -81,7 +111,7 @@ final class Firewall {
     /// Starts no process unless the host's forwarding has changed.
     void followForwarding() throws IOException {
         if (forwarding.isRouter() != isRouter) {
-            load();
+            load(wanted);
         }
         forwarding.enable();
     }
@@ -89,10 +119,13 @@ final class Firewall {
     /// @return whether another program had changed the rules
     boolean restore() throws IOException {
         String ruleset = ruleset();
-        String own = rules.ownOf(ruleset);
-        boolean isDamaged = !own.equals(loaded) || !rules.areAmong(own);
+        boolean isDamaged = !rules.areAmong(ruleset)
+                || !rules.ownOf(ruleset).equals(loaded)
+                || !rules.tenantsOf(ruleset).equals(loadedTenants)
+                || (wanted.hasTenants() && loadedTenants.isEmpty());
         if (isDamaged) {
-            load();
+            confineUnknown();
+            load(wanted);
         }
         followForwarding();
         hasDocker = DockerRules.isDockerIn(ruleset);

@@ -45,6 +45,7 @@ public final class NodeNetwork implements AutoCloseable {
     /// Guarded by this.
     private final Firewall firewall;
 
+    private volatile List<EgressPolicy> policies = List.of();
     private int last = 1;
     private boolean removed;
 
@@ -85,7 +86,8 @@ public final class NodeNetwork implements AutoCloseable {
             cables = new Cables(tools, names, rules, pinMac());
             bridge();
             find();
-            firewall.load();
+            firewall.start(
+                    attachments.values().stream().map(Attachment::address).toList());
         } catch (IOException | RuntimeException e) {
             if (before == null) {
                 remove();
@@ -132,10 +134,16 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /// Confines these from now on, and no others. Open connections that are no longer allowed break.
-    public synchronized void confine(List<Confinement> all) throws IOException {
+    public synchronized void confine(List<EgressPolicy> all) throws IOException {
+        policies = List.copyOf(all);
         if (!removed) {
             firewall.confine(all);
         }
+    }
+
+    /// Whether [#confine] keeps a source from an address that is not public. Does not block.
+    public boolean forbids(InetAddress source, InetAddress destination) {
+        return policies.stream().anyMatch(one -> one.forbids(source, destination));
     }
 
     /// Where the proxy receives the traffic of undeclared ports.

@@ -99,12 +99,12 @@ record Rules(String name, String cables, String machines) {
     }
 
     /// The table that confines tenants. It sees destinations before they are redirected to the proxy.
-    String tenants(Subnet containers, NetworkSettings settings, List<Confinement> all) {
+    String tenants(Subnet containers, NetworkSettings settings, List<EgressPolicy> all) {
         if (all.isEmpty()) {
             return noTenants();
         }
         var each = new StringBuilder();
-        for (Confinement one : all) {
+        for (EgressPolicy one : all) {
             String sources = "ip saddr " + set(one.sources().stream().map(InetAddress::getHostAddress));
             if (!one.allowed().isEmpty()) {
                 each.append("%s ip daddr %s accept\n".formatted(sources, set(one.allowed().stream())));
@@ -145,15 +145,18 @@ record Rules(String name, String cables, String machines) {
         return "table inet %1$s\ndelete table inet %1$s\n".formatted(name + TENANTS);
     }
 
-    /// @param tables the result of [#ownOf]
-    boolean hasTenants(String tables) {
-        return tables.contains("table inet %s%s {".formatted(name, TENANTS));
+    /// The tables of [#all] in the output of `nft list ruleset`.
+    String ownOf(String ruleset) {
+        return tables(name, ruleset);
     }
 
-    /// The node's tables in the output of `nft list ruleset`.
-    String ownOf(String ruleset) {
-        return Pattern.compile(
-                        "^table \\S+ %s(%s)? \\{$.*?^}$".formatted(name, TENANTS), Pattern.MULTILINE | Pattern.DOTALL)
+    /// The table of [#tenants] in that output; empty if there is none.
+    String tenantsOf(String ruleset) {
+        return tables(name + TENANTS, ruleset);
+    }
+
+    private static String tables(String named, String ruleset) {
+        return Pattern.compile("^table \\S+ %s \\{$.*?^}$".formatted(named), Pattern.MULTILINE | Pattern.DOTALL)
                 .matcher(ruleset)
                 .results()
                 .map(MatchResult::group)
@@ -201,7 +204,7 @@ record Rules(String name, String cables, String machines) {
                 """.formatted(bridge.getHostAddress(), own.getHostAddress());
     }
 
-    /// @param tables the result of [#ownOf]
+    /// @param tables the output of `nft list ruleset`
     boolean areAmong(String tables) {
         return tables.contains("table inet %s {".formatted(name))
                 && tables.contains("table bridge %s {".formatted(name));

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import network.mycelium.containers.network.ServiceView;
 import org.xbill.DNS.DClass;
@@ -67,6 +68,7 @@ public final class Dns implements AutoCloseable {
     private final Map<String, ServiceView> services = new HashMap<>();
     private Set<String> foreign = Set.of();
     private volatile Zone zone;
+    private volatile BiPredicate<InetAddress, InetAddress> hidden = (_, _) -> false;
 
     /// @throws IOException if its address and port are another's
     public Dns(DnsSettings settings) throws IOException {
@@ -90,6 +92,13 @@ public final class Dns implements AutoCloseable {
     /// Where it is asked.
     public InetSocketAddress address() {
         return (InetSocketAddress) server.getLocalSocketAddress();
+    }
+
+    /// Responds to some clients as if some services did not exist.
+    ///
+    /// @param rule whether a client may not learn of an address; it must not block
+    public void hide(BiPredicate<InetAddress, InetAddress> rule) {
+        hidden = rule;
     }
 
     /// Knows a service from now on as it is here.
@@ -209,7 +218,7 @@ public final class Dns implements AutoCloseable {
 
     private Optional<Answer> lookUp(Question question, InetAddress client) {
         try {
-            return zone.answer(question, client);
+            return zone.answer(question, client, address -> hidden.test(client, address));
         } catch (TextParseException e) {
             LOG.log(Level.WARNING, "{0} refers to a name that is invalid in DNS: {1}", question.name(), e.getMessage());
             return Optional.of(Answer.of(Rcode.SERVFAIL));

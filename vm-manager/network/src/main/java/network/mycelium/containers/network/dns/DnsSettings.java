@@ -2,6 +2,7 @@ package network.mycelium.containers.network.dns;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -11,7 +12,6 @@ import java.util.function.Supplier;
 /// @param domain what names of services end with, after `svc`
 /// @param resolvers who is asked for other names, in this order; empty: such names are refused
 public record DnsSettings(InetSocketAddress address, String domain, Supplier<List<InetSocketAddress>> resolvers) {
-    public static final String DOMAIN = "cluster.local";
     static final int PORT = 53;
 
     public DnsSettings {
@@ -26,7 +26,10 @@ public record DnsSettings(InetSocketAddress address, String domain, Supplier<Lis
 
     /// The host's resolvers know the names outside of the domain.
     public static DnsSettings of(InetAddress bridge, String domain) {
-        return new DnsSettings(new InetSocketAddress(bridge, PORT), domain, new HostResolvers(bridge));
+        return new DnsSettings(
+                new InetSocketAddress(bridge, PORT),
+                domain,
+                new HostResolvers(Path.of("/etc/resolv.conf"), bridge, System::nanoTime));
     }
 
     /// What a container's `/etc/resolv.conf` says.

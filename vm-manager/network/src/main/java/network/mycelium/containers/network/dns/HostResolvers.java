@@ -9,22 +9,45 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// The name servers of a `resolv.conf`. DHCP or another Wi-Fi changes it, so it is read for each query. Thread-safe.
-///
-/// @param own the node's own server, which would ask itself for ever
-public record HostResolvers(Path file, InetAddress own) implements Supplier<List<InetSocketAddress>> {
+/// The name servers of a `resolv.conf`. DHCP or another Wi-Fi changes it, so a query reads it again after a second.
+/// Thread-safe.
+final class HostResolvers implements Supplier<List<InetSocketAddress>> {
     private static final Logger LOG = System.getLogger(HostResolvers.class.getName());
+    private static final long MAX_AGE = Duration.ofSeconds(1).toNanos();
 
-    public HostResolvers(InetAddress own) {
-        this(Path.of("/etc/resolv.conf"), own);
+    private final Path file;
+    private final InetAddress own;
+    private final LongSupplier nanos;
+
+    // Both guarded by this.
+    private List<InetSocketAddress> known = List.of();
+    private long readAt;
+
+    /// @param own the node's own server, which would ask itself for ever
+    HostResolvers(Path file, InetAddress own, LongSupplier nanos) {
+        this.file = file;
+        this.own = own;
+        this.nanos = nanos;
+        this.readAt = nanos.getAsLong() - MAX_AGE;
     }
 
     @Override
-    public List<InetSocketAddress> get() {
+    public synchronized List<InetSocketAddress> get() {
+        long now = nanos.getAsLong();
+        if (now - readAt >= MAX_AGE) {
+            known = List.copyOf(read());
+            readAt = now;
+        }
+        return known;
+    }
+
+    private List<InetSocketAddress> read() {
         try {
             return parse(Files.readString(file, StandardCharsets.ISO_8859_1));
         } catch (IOException e) {

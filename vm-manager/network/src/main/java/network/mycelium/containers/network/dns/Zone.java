@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.ServicePort;
@@ -147,12 +148,14 @@ final class Zone {
     }
 
     /// @param client who asks: a container's own namespace need not be named
+    /// @param isHidden a name does not exist for this client if that holds of all its addresses
     /// @return empty if it is no name of ours
-    Optional<Answer> answer(Question question, InetAddress client) throws TextParseException {
+    Optional<Answer> answer(Question question, InetAddress client, Predicate<InetAddress> isHidden)
+            throws TextParseException {
         Name owner = question.asked().getName();
         String name = question.name();
         String pointer = pointers.get(name);
-        if (pointer != null) {
+        if (pointer != null && visible(pointer, isHidden) != null) {
             return Optional.of(
                     question.type() == Type.PTR || question.type() == Type.ANY
                             ? new Answer(
@@ -163,7 +166,7 @@ final class Zone {
         }
         boolean whole = name.endsWith(suffix) || name.equals(suffix.substring(1));
         String shorter = whole ? name.substring(0, Math.max(0, name.length() - suffix.length())) : name;
-        Host host = whole ? hosts.get(shorter) : find(name, client);
+        Host host = whole ? visible(shorter, isHidden) : find(name, client, isHidden);
         if (host != null) {
             return Optional.of(answer(owner, question.type(), host));
         }
@@ -182,10 +185,20 @@ final class Zone {
         return foreign.stream().anyMatch(domain -> name.endsWith("." + domain));
     }
 
-    private Host find(String name, InetAddress client) {
+    private Host find(String name, InetAddress client, Predicate<InetAddress> isHidden) {
         String shorter = name.endsWith(".svc") ? name.substring(0, name.length() - ".svc".length()) : name;
-        Host host = hosts.get(shorter);
-        return host != null ? host : hosts.get(shorter + "." + namespaces.getOrDefault(client, "default"));
+        Host host = visible(shorter, isHidden);
+        return host != null ? host : visible(shorter + "." + namespaces.getOrDefault(client, "default"), isHidden);
+    }
+
+    /// An external name stays, because it may lead to the internet.
+    private Host visible(String name, Predicate<InetAddress> isHidden) {
+        Host host = hosts.get(name);
+        boolean hides = host != null
+                && host.external().isEmpty()
+                && !host.targets().isEmpty()
+                && host.targets().values().stream().allMatch(isHidden);
+        return hides ? null : host;
     }
 
     private Name absolute(String name) throws TextParseException {

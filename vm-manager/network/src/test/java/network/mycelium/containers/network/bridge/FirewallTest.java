@@ -93,8 +93,8 @@ class FirewallTest {
                 .toList();
     }
 
-    private static List<Confinement> confined(Attachment container, String... allowed) {
-        return List.of(new Confinement(
+    private static List<EgressPolicy> confined(Attachment container, String... allowed) {
+        return List.of(new EgressPolicy(
                 List.of(container.address()),
                 Stream.of(allowed).map(Subnet::parse).toList()));
     }
@@ -148,6 +148,42 @@ class FirewallTest {
         network = new NodeNetwork(NetworkSettings.of("one"), new Tools(host.prefix()));
         assertThat(network.restoreRules()).isFalse();
         assertThat(reached(tenant, both)).containsExactly(PUBLIC);
+    }
+
+    @Test
+    void containers_whose_rules_went_while_the_node_was_down_are_confined_until_their_tenants_are_known()
+            throws Exception {
+        List<String> both = List.of(PUBLIC, lan.address());
+        Attachment ordinary = network.attach("web-1");
+        Attachment tenant = network.attach("shop-1");
+        network.confine(confined(tenant));
+        shell(host, "nft flush ruleset");
+
+        network = new NodeNetwork(NetworkSettings.of("one"), new Tools(host.prefix()));
+        assertThat(reached(tenant, both)).containsExactly(PUBLIC);
+
+        network.confine(confined(tenant));
+        assertThat(reached(tenant, both)).containsExactly(PUBLIC);
+        assertThat(reached(ordinary, both)).isEqualTo(both);
+    }
+
+    @Test
+    void a_new_tenant_leaves_the_other_tables_alone_and_hides_no_damage_to_them() throws Exception {
+        Attachment tenant = network.attach("shop-1");
+        String table = "inet " + new Names("one").bridge();
+        String before = shell(host, "nft --handle list table " + table);
+
+        network.confine(confined(tenant));
+        assertThat(shell(host, "nft --handle list table " + table)).isEqualTo(before);
+        assertThat(network.restoreRules()).isFalse();
+
+        shell(host, "nft flush chain %s through".formatted(table));
+        network.confine(confined(tenant, lan.address()));
+        assertThat(network.restoreRules()).isTrue();
+
+        shell(host, "nft delete table %s-tenants".formatted(table));
+        assertThat(network.restoreRules()).isTrue();
+        assertThat(reached(tenant, List.of(VPN, lan.address()))).containsExactly(lan.address());
     }
 
     @Test

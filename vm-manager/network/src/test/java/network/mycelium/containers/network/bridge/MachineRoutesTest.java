@@ -141,7 +141,7 @@ class MachineRoutesTest {
         try (var lab = new MachineLab(folder, 2, 1500)) {
             echo(lab.machine());
             echo(lab.laboratory.host(1));
-            lab.networks.getFirst().confine(List.of(new Confinement(List.of(MachineLab.MACHINE), List.of())));
+            lab.networks.getFirst().confine(List.of(new EgressPolicy(List.of(MachineLab.MACHINE), List.of())));
             lab.overlayOf(0).forbid((_, _) -> true);
 
             assertThatIOException()

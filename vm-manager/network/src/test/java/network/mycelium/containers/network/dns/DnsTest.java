@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Exposure;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
 import org.xbill.DNS.Name;
@@ -206,7 +210,7 @@ class DnsTest {
             return;
         }
         byte[] answer = new Zone("cluster.local", List.of(), Set.of())
-                .answer(question, LOOPBACK)
+                .answer(question, LOOPBACK, _ -> false)
                 .orElse(Answer.of(Rcode.REFUSED))
                 .to(question, 512, false);
         Message read = new Message(answer);
@@ -298,14 +302,37 @@ class DnsTest {
     }
 
     @Test
-    void the_resolvers_follow_the_hosts_file(@TempDir Path temp) throws IOException {
-        var resolvers = new HostResolvers(temp.resolve("resolv.conf"), LOOPBACK);
+    void the_resolvers_follow_the_hosts_file_and_read_it_once_a_second(@TempDir Path temp) throws IOException {
+        Path file = temp.resolve("resolv.conf");
+        var seconds = new AtomicLong();
+        var resolvers = new HostResolvers(file, LOOPBACK, () -> TimeUnit.SECONDS.toNanos(seconds.get()));
         assertThat(resolvers.get()).isEmpty();
 
-        Files.writeString(resolvers.file(), "# x\nnameserver 127.0.0.1\nnameserver 9.9.9.9\nsearch y");
+        Files.writeString(file, "# x\nnameserver 127.0.0.1\nnameserver 9.9.9.9\nsearch y");
+        assertThat(resolvers.get()).isEmpty();
+        seconds.incrementAndGet();
         assertThat(resolvers.get()).containsExactly(new InetSocketAddress("9.9.9.9", 53));
 
-        Files.writeString(resolvers.file(), "nameserver fe80::1%gone0\r\nnameserver 192.168.1.1# router\r\n");
+        Files.writeString(file, "nameserver fe80::1%gone0\r\nnameserver 192.168.1.1# router\r\n");
+        seconds.incrementAndGet();
         assertThat(resolvers.get()).containsExactly(new InetSocketAddress("192.168.1.1", 53));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "web.shop.svc.cluster.local, A, NXDOMAIN",
+        "web, A, NXDOMAIN",
+        "web.shop, A, REFUSED",
+        "web-1.web.shop.svc.cluster.local, A, NXDOMAIN",
+        "_http._tcp.web.shop.svc.cluster.local, SRV, NXDOMAIN",
+        "16.0.96.10.in-addr.arpa, PTR, REFUSED",
+        "17.0.96.10.in-addr.arpa, PTR, REFUSED"
+    })
+    void a_hidden_service_is_like_one_that_does_not_exist(String name, String type, String code) throws IOException {
+        dns.hide((client, _) -> !client.equals(LOOPBACK));
+        assertThat(answers(name, Type.value(type))).isNotEmpty();
+
+        dns.hide((client, _) -> client.equals(LOOPBACK));
+        assertThat(ask(dns, name, Type.value(type), false).getRcode()).isEqualTo(Rcode.value(code));
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 /// Containers and VMs that open connections only to the public internet, the node's DNS server and some ranges.
 ///
 /// @param sources their addresses, those of containers as on the bridge
-public record Confinement(List<InetAddress> sources, List<Subnet> allowed) {
-    public Confinement {
+public record EgressPolicy(List<InetAddress> sources, List<Subnet> allowed) {
+    public EgressPolicy {
         sources = List.copyOf(sources);
         allowed = List.copyOf(allowed);
     }
