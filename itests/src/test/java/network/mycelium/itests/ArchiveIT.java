@@ -84,7 +84,8 @@ class ArchiveIT {
                         "share/man/man1/mycelium.1",
                         "share/bash-completion/completions/mycelium",
                         "share/zsh/site-functions/_mycelium",
-                        "share/systemd/mycelium.service")
+                        "share/systemd/mycelium.service",
+                        "share/systemd/containers.conf")
                 .noneMatch(file -> file.startsWith("node.aot"));
     }
 

@@ -61,6 +61,19 @@ class DoctorTest {
                         + " mount -t tmpfs none /boot; mkdir /boot/firmware; touch /boot/cmdline.txt /boot/firmware/cmdline.txt";
         return Stream.of(
                 arguments(withoutMemory, 0, "cgroup_enable=memory to the one line of /boot/firmware/cmdline.txt"),
+                arguments(
+                        "echo quiet cgroup_disable=memory >line; mount --bind line /proc/cmdline; mount -t tmpfs none /boot;"
+                                + " mount -t tmpfs none /sys/fs/cgroup; mkdir /sys/fs/cgroup/{cpu,pids}",
+                        0,
+                        "Remove cgroup_disable=memory"),
+                arguments(
+                        "fake systemctl '[ $4 = User ] && echo mycelium || echo loaded'",
+                        0,
+                        "Install the package mycelium-containers"),
+                arguments(
+                        "mount -t tmpfs none /sys/fs; mkdir /sys/fs/selinux; touch /sys/fs/selinux/enforce",
+                        0,
+                        "containers get no label"),
                 arguments("listen 4001", 1, "Another program listens on the node's port 4001"),
                 arguments("listen 53", 0, "A DNS server listens on all addresses"),
                 arguments("mount -t tmpfs -o size=9m none 'my home'", 1, "has 9 MiB free"),

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("docs")
 class PackagesIT {
     private static final Path TARGET = ForeignPeers.checkout().resolve("target");
+    private static final String DEBIAN = "mycelium_.*\\.deb";
     private static final String INSTALLED = "readlink ~/.local/bin/mycelium; ls -A ~/.local/lib/mycelium";
 
     @TempDir
@@ -53,7 +54,7 @@ class PackagesIT {
         root = new CleanRoot(temp.resolve("root"), "adduser", "curl", "ca-certificates");
         root.as("root", "useradd -m -s /bin/bash ada").ok();
         Path packages = Files.createDirectories(root.folder.resolve("srv/packages"));
-        for (Path file : made("install.sh|.*\\.(tgz|sig|deb)")) {
+        for (Path file : made("install.sh|.*\\.(tgz|sig)|" + DEBIAN)) {
             Files.copy(file, packages.resolve(file.getFileName()));
         }
         CleanRoot.run("chmod", "755", packages.resolve("install.sh")).ok();
@@ -79,7 +80,7 @@ class PackagesIT {
     }
 
     @Test
-    void the_debian_package_installs_runs_updates_and_goes_without_a_trace() throws Exception {
+    void the_debian_package_installs_runs_updates_and_leaves_only_its_data() throws Exception {
         Set<String> before = root.files();
         assertThat(root.as("root", "dpkg -i /srv/packages/*.deb").ok().output()).contains("systemctl start mycelium");
         assertThat(Path.of(inRoot("etc/systemd/system/multi-user.target.wants")))
@@ -96,7 +97,8 @@ class PackagesIT {
 
         root.as("root", "echo MYCELIUM_JAVA_OPTIONS=-Xmx300m >>/etc/default/mycelium")
                 .ok();
-        root.as("root", "dpkg -i /tmp/" + newer()).ok();
+        Files.copy(newer(made(DEBIAN).getFirst(), temp), root.folder.resolve("tmp/newer.deb"));
+        root.as("root", "dpkg -i /tmp/newer.deb").ok();
         assertThat(Files.readString(root.folder.resolve("etc/default/mycelium")))
                 .contains("-Xmx300m");
         root.as("root", "mycelium node stop").ok();
@@ -109,7 +111,10 @@ class PackagesIT {
         root.as("root", "dpkg -r mycelium").ok();
         assertThat(root.folder.resolve("usr/bin/mycelium")).doesNotExist();
         assertThat(root.folder.resolve("var/lib/mycelium/state")).isNotEmptyDirectory();
-        root.as("root", "dpkg -P mycelium").ok();
+        String purged = root.as("root", "dpkg -P mycelium").ok().output();
+        assertThat(root.folder.resolve("var/lib/mycelium/state/node.key")).isNotEmptyFile();
+        root.as("root", purged.replaceFirst("(?s).*To delete them: ([^\n]*).*", "$1"))
+                .ok();
         // Names what is too much or missing alone.
         assertThat(root.files()).containsExactlyInAnyOrderElementsOf(before);
         assertThat(root.as("root", "getent passwd mycelium").exit()).isNotZero();
@@ -124,15 +129,14 @@ class PackagesIT {
     }
 
     /// The same package by a higher version.
-    private static String newer() throws Exception {
-        Path package0 = made(".*\\.deb").getFirst();
-        Path unpacked = temp.resolve("newer");
-        CleanRoot.run("dpkg-deb", "-R", package0, unpacked).ok();
+    static Path newer(Path original, Path scratch) throws Exception {
+        Path unpacked = scratch.resolve("newer");
+        CleanRoot.run("dpkg-deb", "-R", original, unpacked).ok();
         Path control = unpacked.resolve("DEBIAN/control");
         Files.writeString(control, Files.readString(control).replaceFirst("(?m)^Version: .*", "Version: 99.0.0"));
-        CleanRoot.run("dpkg-deb", "-Zgzip", "-b", unpacked, inRoot("tmp/newer.deb"))
-                .ok();
-        return "newer.deb";
+        Path newer = scratch.resolve("newer.deb");
+        CleanRoot.run("dpkg-deb", "-Zgzip", "-b", unpacked, newer).ok();
+        return newer;
     }
 
     @Test
@@ -239,7 +243,7 @@ class PackagesIT {
     void whoever_follows_the_manual_has_a_network_that_outlives_a_machine() throws Exception {
         Assumptions.assumeTrue(ContainerNetwork.missing().isEmpty(), "the manual is not tried: it takes containers");
         var system = new CleanRoot(temp.resolve("system"), FollowedManual.PACKAGES);
-        try (var manual = new FollowedManual(system.folder, made(".*\\.deb").getFirst(), temp.resolve("machines"))) {
+        try (var manual = new FollowedManual(system.folder, made(DEBIAN).getFirst(), temp.resolve("machines"))) {
             try {
                 assertThat(manual.follow(ForeignPeers.checkout().resolve("docs/first-network.md")))
                         .isEmpty();

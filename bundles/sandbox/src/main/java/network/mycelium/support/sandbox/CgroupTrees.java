@@ -135,9 +135,6 @@ record CgroupTrees(List<String> mounts, List<String> memberships, Predicate<Path
     }
 
     private static String lacks(String controller) {
-        return "this host lacks the cgroup controller " + controller
-                + (controller.equals("memory")
-                        ? "; on a Raspberry Pi, append cgroup_enable=memory to the line in /boot/firmware/cmdline.txt"
-                        : "");
+        return "this host lacks the cgroup controller " + controller + " (`mycelium doctor` prints the fix)";
     }
 }

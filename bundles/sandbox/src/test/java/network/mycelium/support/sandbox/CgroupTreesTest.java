@@ -75,7 +75,7 @@ class CgroupTreesTest {
     @Test
     void a_missing_controller_is_named_with_its_remedy() throws IOException {
         group("", "cpu pids");
-        assertThatThrownBy(() -> unified("/", top).parent("memory")).hasMessageContaining("cgroup_enable=memory");
+        assertThatThrownBy(() -> unified("/", top).parent("memory")).hasMessageContaining("mycelium doctor");
         assertThatThrownBy(() -> new CgroupTrees(List.of(), List.of(), _ -> false).parent("cpu"))
                 .hasMessage("this host has no cgroups");
     }

@@ -216,6 +216,7 @@ public final class Engine {
             throw new UnfitException(runtimeProbe.ask().orElse(e.getMessage()), e);
         }
         try {
+            runtime.recordNode(node);
             Set<String> found = new HashSet<>();
             for (Container container : runtime.found()) {
                 found.add(container.id());

@@ -12,6 +12,7 @@ import java.util.Map;
 /// @param shmMiB the size of `/dev/shm`
 /// @param dropCapabilities of the default ones, or [#ALL]
 /// @param noNewPrivileges whether setuid bits and file capabilities have no effect
+/// @param appArmor whether it gets the default profile, where the host has AppArmor
 public record Sandbox(
         boolean init,
         String hostname,
@@ -20,7 +21,8 @@ public record Sandbox(
         Map<String, String> sysctls,
         long shmMiB,
         List<String> dropCapabilities,
-        boolean noNewPrivileges) {
+        boolean noNewPrivileges,
+        boolean appArmor) {
     public static final String HOST_GATEWAY = "host-gateway";
     public static final String ALL = "ALL";
 

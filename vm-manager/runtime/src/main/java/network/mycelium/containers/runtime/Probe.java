@@ -22,7 +22,8 @@ public record Probe(boolean works, String reason) {
         Path own = home.resolve(ID);
         try {
             if ((int) Files.getAttribute(Path.of("/proc/self"), "unix:uid") != 0) {
-                return not("containers need root, and this node runs as " + System.getProperty("user.name"));
+                return not("containers need root, and this node runs as " + System.getProperty("user.name")
+                        + "; for the system service, install the package mycelium-containers");
             }
             try (var runtime = new Runtime(own, settings)) {
                 return run(runtime, Files.createDirectories(own.resolve("layer")));

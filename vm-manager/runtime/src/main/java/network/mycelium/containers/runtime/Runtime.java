@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -81,9 +82,14 @@ public final class Runtime implements AutoCloseable {
         return Probe.of(home, settings);
     }
 
-    /// Names the limits that this host cannot enforce, and how to enable them.
+    /// Names the limits and the confinement that this host does not give containers.
     public Optional<String> warning() {
-        return machine.cgroups().warning();
+        return machine.warning();
+    }
+
+    /// Records whose containers these are, for `remove-containers` of the Debian package.
+    public void recordNode(String node) throws IOException {
+        Files.writeString(machine.state().resolve("node"), node);
     }
 
     /// Runs new containers by another program from now on, of a name or a path as in [Settings].

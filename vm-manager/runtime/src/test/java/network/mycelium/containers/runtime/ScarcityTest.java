@@ -70,7 +70,10 @@ class ScarcityTest {
                 folder.resolve("classes").toString(),
                 getClass().getName(),
                 folder.toString());
-        assertEquals("containers need root, and this node runs as nobody\n", said);
+        assertEquals(
+                "containers need root, and this node runs as nobody; for the system service, install the package"
+                        + " mycelium-containers\n",
+                said);
     }
 
     /// @param args a folder that this user can read

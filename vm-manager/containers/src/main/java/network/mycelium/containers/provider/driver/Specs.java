@@ -226,7 +226,8 @@ public final class Specs {
         capabilities.removeIf(name -> sandbox.dropCapabilities().contains(name)
                 || sandbox.dropCapabilities().contains(Sandbox.ALL));
         capabilities.addAll(wanted.capabilities());
-        return new Security(wanted.readOnly(), wanted.userNamespace(), wanted.seccomp(), capabilities);
+        return new Security(
+                wanted.readOnly(), wanted.userNamespace(), wanted.seccomp(), sandbox.appArmor(), capabilities);
     }
 
     static Restart restart(Deployment deployment) {

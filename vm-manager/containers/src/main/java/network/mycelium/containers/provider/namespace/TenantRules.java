@@ -50,6 +50,9 @@ public final class TenantRules {
         if (!deployment.security().seccomp()) {
             found.add("security.seccomp: a tenant cannot disable seccomp");
         }
+        if (!deployment.pod().sandbox().appArmor()) {
+            found.add("security.appArmor: a tenant cannot disable AppArmor");
+        }
         if (!isVm && !deployment.security().userNamespace()) {
             found.add("security.userNamespace: a tenant requires a user namespace");
         }

@@ -115,6 +115,7 @@ class AdmissionTest {
                         "resources.devices", "'resources': {'devices': ['gpu']}",
                         "security.capabilities", "'security': {'userNamespace': true, 'capabilities': ['CAP_NET_RAW']}",
                         "security.seccomp", "'security': {'userNamespace': true, 'seccomp': false}",
+                        "security.appArmor", "'security': {'userNamespace': true, 'appArmor': false}",
                         "security.userNamespace", "'security': {}",
                         "ulimits", "'ulimits': {'rtprio': {'soft': 99, 'hard': 99}}",
                         "class", "'class': 'critical-infrastructure'",

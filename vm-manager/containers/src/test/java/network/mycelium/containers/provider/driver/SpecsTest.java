@@ -47,6 +47,11 @@ class SpecsTest {
     void the_defaults_are_those_of_docker_and_each_has_an_option() {
         ContainerSpec usual = spec(deployment("web", ""), 1);
         assertThat(usual.options().newPrivileges()).isTrue();
+        assertThat(usual.security().appArmor()).isTrue();
+        assertThat(spec(deployment("web", ", \"security\": {\"appArmor\": false}"), 1)
+                        .security()
+                        .appArmor())
+                .isFalse();
         assertThat(usual.options().sysctls()).containsEntry("net.ipv4.ip_unprivileged_port_start", "0");
 
         ContainerSpec strict = spec(deployment("web", """

@@ -49,7 +49,10 @@ final class PodReader {
     Pod read(Driver driver, List<Port> ports, Fields security) {
         if (!driver.name().equals(Driver.CONTAINER)) {
             refuse(document, CONTAINERS_ONLY, "the driver %s does not support this field".formatted(driver.name()));
-            refuse(security, List.of("dropCapabilities", "noNewPrivileges"), "this applies to containers only");
+            refuse(
+                    security,
+                    List.of("dropCapabilities", "noNewPrivileges", "appArmor"),
+                    "this applies to containers only");
         }
         return new Pod(
                 document.objects("initContainers", MOST_COMPANIONS, each -> {

@@ -42,7 +42,8 @@ final class SandboxReader {
                 sysctls(fields),
                 fields.whole("shmMiB", DEFAULT_SHM_MIB, 1, 1L << 30),
                 dropped,
-                security.truth("noNewPrivileges", false));
+                security.truth("noNewPrivileges", false),
+                security.truth("appArmor", true));
     }
 
     private static Map<String, String> extraHosts(Fields fields) {

@@ -87,14 +87,11 @@ public final class Cgroups {
 
     /// Says what is [#missing], and what to do.
     public Optional<String> warning() {
-        List<String> missing = missing();
-        String remedy = missing.contains("memory")
-                ? "; on a Raspberry Pi, append cgroup_enable=memory to the line in /boot/firmware/cmdline.txt, and reboot"
-                : "";
-        return Optional.of(String.join(" and ", missing))
+        return Optional.of(String.join(" and ", missing()))
                 .filter(names -> !names.isEmpty())
-                .map(names -> "%s limits are not enforced, because this host lacks that cgroup controller%s"
-                        .formatted(names, remedy));
+                .map(names ->
+                        "%s limits are not enforced, because this host lacks that cgroup controller (`mycelium doctor` prints the fix)"
+                                .formatted(names));
     }
 
     private static List<String> enabled(Tree tree) {

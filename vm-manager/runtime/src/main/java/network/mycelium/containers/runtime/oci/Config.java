@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -47,10 +48,13 @@ public final class Config {
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     private final ContainerSpec spec;
+    private final Optional<String> profile;
     private final User user;
 
-    public Config(ContainerSpec spec) throws RuntimeFault {
+    /// @param profile of AppArmor, which is loaded
+    public Config(ContainerSpec spec, Optional<String> profile) throws RuntimeFault {
         this.spec = spec;
+        this.profile = profile;
         this.user = User.find(spec.user(), spec.layers());
     }
 
@@ -116,7 +120,7 @@ public final class Config {
         var variables = new TreeMap<>(Map.of("PATH", PATH, "HOME", whose.home(), "HOSTNAME", hostname()));
         variables.putAll(environment);
         Set<String> rights = spec.security().capabilities();
-        return new LinkedHashMap<>(Map.of(
+        Map<String, Object> process = new LinkedHashMap<>(Map.of(
                 "user",
                 Map.of("uid", whose.uid(), "gid", whose.gid(), "additionalGids", whose.groups()),
                 "args",
@@ -133,6 +137,8 @@ public final class Config {
                 rlimits(),
                 "capabilities",
                 Map.of("bounding", rights, "permitted", rights, "effective", rights)));
+        profile.ifPresent(name -> process.put("apparmorProfile", name));
+        return process;
     }
 
     /// The kernel's "unlimited" is -1 as an unsigned number.

@@ -112,7 +112,7 @@ public final class SingleRun implements AutoCloseable {
         requireOpen();
         try {
             // Looks up the image's user.
-            var _ = new Config(spec);
+            var _ = new Config(spec, Optional.empty());
         } catch (RuntimeFault e) {
             throw new IllegalArgumentException(e.getMessage() + ".", e);
         }

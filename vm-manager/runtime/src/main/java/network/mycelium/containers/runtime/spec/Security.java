@@ -8,8 +8,10 @@ import java.util.Set;
 /// @param userNamespace whether its root is an unprivileged user of the host. Its files keep their owners. It cannot do
 ///                      what needs rights over a network that it joins.
 /// @param seccomp whether the kernel's rarer calls are refused; only what needs them should go without
+/// @param appArmor whether it gets the default profile, where the host has AppArmor
 /// @param capabilities names as `CAP_NET_RAW`, beside or instead of [#CAPABILITIES]
-public record Security(boolean readOnlyRoot, boolean userNamespace, boolean seccomp, Set<String> capabilities) {
+public record Security(
+        boolean readOnlyRoot, boolean userNamespace, boolean seccomp, boolean appArmor, Set<String> capabilities) {
     /// What root can do in a container by default: what packages need to drop their rights by themselves.
     public static final Set<String> CAPABILITIES = Set.of(
             "CAP_CHOWN",
@@ -28,5 +30,9 @@ public record Security(boolean readOnlyRoot, boolean userNamespace, boolean secc
 
     public Security {
         capabilities = Set.copyOf(capabilities);
+    }
+
+    public Security(boolean readOnlyRoot, boolean userNamespace, boolean seccomp, Set<String> capabilities) {
+        this(readOnlyRoot, userNamespace, seccomp, true, capabilities);
     }
 }

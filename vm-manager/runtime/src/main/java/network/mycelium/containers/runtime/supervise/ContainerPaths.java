@@ -27,6 +27,7 @@ public record ContainerPaths(Path state, Path own, Path logs) {
 
     private static final Pattern DENIED = Pattern.compile("[Oo]peration not permitted|are you root\\?");
     private static final int LAST_BYTES = 512;
+    private static final String PROFILE = "apparmor";
 
     /// How a program ended.
     ///
@@ -51,8 +52,12 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         Files.createDirectories(own.resolve("work"));
         Files.createDirectories(state.resolve(Config.ROOT));
         String group = machine.group(spec.id());
+        Optional<String> profile =
+                spec.security().appArmor() ? machine.modules().loadProfile(machine.state()) : Optional.empty();
+        mark(PROFILE, profile.orElse(""));
         Files.writeString(
-                state.resolve("config.json"), new Config(spec).container(machine.cgroups(), group, machine.devices()));
+                state.resolve("config.json"),
+                new Config(spec, profile).container(machine.cgroups(), group, machine.devices()));
         link("upper", own.resolve("upper"));
         link("work", own.resolve("work"));
         link("log", logs);
@@ -103,6 +108,11 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     /// Whether its supervisor waits for [StagedMounts]. A container that an earlier release prepared has none.
     boolean isStaged() {
         return Files.isDirectory(state.resolve(UserNamespace.STAGE));
+    }
+
+    /// The AppArmor profile with which it was prepared.
+    public Optional<String> profile() {
+        return Optional.of(read(PROFILE)).filter(name -> !name.isEmpty());
     }
 
     /// When the log was how long.

@@ -11,10 +11,12 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.containers.runtime.Usage;
@@ -25,13 +27,23 @@ import network.mycelium.containers.runtime.device.Devices;
 ///
 /// @param home what stays on the disk
 /// @param state what is of this boot
-public record Machine(Path home, Path state, Settings settings, Runc runc, Cgroups cgroups, Devices devices) {
+/// @param scope has the cgroups; without one they are at the root
+public record Machine(
+        Path home,
+        Path state,
+        Settings settings,
+        Runc runc,
+        Cgroups cgroups,
+        Optional<SystemdScope> scope,
+        SecurityModules modules,
+        Devices devices) {
     /// For programs that do next to nothing.
     public static final Duration QUICK = Duration.ofSeconds(30);
 
     private static final Duration TO_DIE = Duration.ofSeconds(10);
     private static final long LOOK = Duration.ofMillis(20).toNanos();
     private static final String SCRIPT = "supervisor.sh";
+    private static final String GROUP_PREFIX = "mycelium-";
 
     public static Machine at(Path home, Settings settings) throws IOException {
         Path whole = home.toAbsolutePath().normalize();
@@ -39,7 +51,9 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
         String name = HexFormat.of().toHexDigits(whole.toString().hashCode());
         Path state = Folders.secret(settings.state().toAbsolutePath().resolve(name));
         var runc = new Runc(settings.runc(), state.resolve("runc"));
-        var machine = new Machine(whole, state, settings, runc, Cgroups.ofMachine(), new Devices());
+        Cgroups cgroups = Cgroups.ofMachine();
+        Optional<SystemdScope> scope = SystemdScope.ofHost(cgroups, GROUP_PREFIX + name);
+        var machine = new Machine(whole, state, settings, runc, cgroups, scope, SecurityModules.OF_HOST, new Devices());
         Folders.secret(whole);
         Folders.secret(machine.containers());
         try (InputStream script = Machine.class.getResourceAsStream(SCRIPT)) {
@@ -53,7 +67,14 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
 
     /// The same, which runs containers by another program.
     public Machine with(String program) {
-        return new Machine(home, state, settings, new Runc(program, runc.root()), cgroups, devices);
+        return new Machine(home, state, settings, new Runc(program, runc.root()), cgroups, scope, modules, devices);
+    }
+
+    /// Names the limits and the confinement that this host does not give containers.
+    public Optional<String> warning() {
+        return Stream.of(cgroups.warning(), modules.warning())
+                .flatMap(Optional::stream)
+                .reduce((first, second) -> first + "; " + second);
     }
 
     /// Of which containers there are files, whether of this boot or an earlier one.
@@ -87,7 +108,7 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
 
     /// The cgroup of all containers, or of one. Names with a dot do not belong to a container.
     public String group(String id) {
-        String all = "/mycelium-" + state.getFileName();
+        String all = scope.map(SystemdScope::group).orElse("/" + GROUP_PREFIX + state.getFileName());
         return id.isEmpty() ? all : all + "/" + id;
     }
 
@@ -111,6 +132,7 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
     ///
     /// @param longest that processes may take to die
     void remove(Duration longest) throws RuntimeFault {
+        scope.ifPresent(SystemdScope::stop);
         try {
             long end = System.nanoTime() + longest.toNanos();
             boolean dying = endRest();
@@ -186,7 +208,11 @@ public record Machine(Path home, Path state, Settings settings, Runc runc, Cgrou
     }
 
     /// Prepares the script's process, with pipes as its standard streams.
-    public ProcessBuilder supervisor(String what, Path folder, Map<String, String> more) {
+    public ProcessBuilder supervisor(String what, Path folder, Map<String, String> more) throws IOException {
+        if (scope.isPresent()) {
+            String own = cgroups.folder("", group(".node")).toString();
+            scope.get().start(List.of("sh", state.resolve(SCRIPT).toString(), "hold", own));
+        }
         var builder = new ProcessBuilder(command(what, folder));
         Map<String, String> environment = builder.environment();
         String path = environment.getOrDefault("PATH", "/usr/sbin:/usr/bin:/sbin:/bin");

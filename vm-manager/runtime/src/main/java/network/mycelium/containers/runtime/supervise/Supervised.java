@@ -37,6 +37,10 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
             for (String mark : List.of("pid", "ended", "fenced", "runc.log")) {
                 java.nio.file.Files.deleteIfExists(place.state().resolve(mark));
             }
+            if (place.profile().isPresent()) {
+                // The host may have unloaded it since the last run. If it stays so, runc refuses the start.
+                var _ = machine.modules().loadProfile(machine.state());
+            }
             Process process = place.isStaged()
                     ? superviseStaged(machine, place, spec)
                     : machine.supervise("run", place.state(), ContainerPaths.layers(spec));

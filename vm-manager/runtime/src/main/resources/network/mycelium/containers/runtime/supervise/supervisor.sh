@@ -3,6 +3,7 @@
 #   supervisor.sh run FOLDER      runs the container of that folder, keeps its log, and writes down how it ended
 #   supervisor.sh once FOLDER     runs it without a log; a line of input kills it, and the end of input removes it
 #   supervisor.sh watch FOLDER    looks after the fences of all containers below that folder
+#   supervisor.sh hold CGROUP     leaves a sleeping process in that cgroup, which keeps a scope of systemd active
 #
 # A container's folder has, from the node: config.json; links 0, 1, ... to its layers, `upper` and `work` to its own files,
 # `log` to the folder of its log, `freezer` and `memory` to its control groups, and `fence` to its fence, if it has one.
@@ -204,6 +205,11 @@ watch() {
         echo "$now" >beat
         nap "$next"
     done
+}
+
+hold() {
+    cd / && mkdir -p "$1" && echo $$ >"$1/cgroup.procs" || exit 1
+    setsid sleep 2147483647 </dev/null >/dev/null 2>&1 &
 }
 
 "$1" "$2"

@@ -44,7 +44,7 @@ class CgroupsTest {
         Files.writeString(root.resolve("cgroup.controllers"), "cpuset cpu io pids\n");
         Cgroups second = Cgroups.of(List.of(SECOND.replace("/sys/fs/cgroup", root.toString())));
         assertEquals(List.of("memory"), second.missing());
-        assertTrue(second.warning().orElseThrow().contains("cgroup_enable=memory"));
+        assertTrue(second.warning().orElseThrow().contains("mycelium doctor"));
         assertEquals(List.of("pids"), Cgroups.of(BOTH).missing());
     }
 

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.containers.runtime.Lab;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
@@ -34,7 +35,14 @@ class SecondVersionTest {
         var lab = new Lab(folder);
         Machine host = Machine.at(folder.resolve("home"), lab.settings());
         var machine = new Machine(
-                host.home(), host.state(), host.settings(), host.runc(), Cgroups.of(List.of(MOUNT)), new Devices());
+                host.home(),
+                host.state(),
+                host.settings(),
+                host.runc(),
+                Cgroups.of(List.of(MOUNT)),
+                Optional.empty(),
+                new SecurityModules(folder),
+                new Devices());
         var limits = new Limits(16 << 20, 0.5, 20, List.of());
         prepare(
                 machine,

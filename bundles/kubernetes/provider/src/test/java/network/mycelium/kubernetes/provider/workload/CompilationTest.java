@@ -183,6 +183,31 @@ class CompilationTest {
         assertThat(cluster.names(Kind.DEPLOYMENT)).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        ",,,true",
+        "Unconfined,,,false",
+        "Unconfined,RuntimeDefault,,true",
+        ",Unconfined,,false",
+        "RuntimeDefault,,unconfined,false",
+        "Unconfined,,runtime/default,true"
+    })
+    void the_nearest_app_armor_setting_counts(String pod, String container, String annotation, boolean isConfined) {
+        String context = "securityContext: {appArmorProfile: {type: %s}},";
+        cluster.apply("""
+                kind: Pod
+                metadata: {name: a, annotations: {%s}}
+                spec: {%s containers: [{name: b, %s image: a}]}
+                """.formatted(
+                        annotation == null ? "" : "container.apparmor.security.beta.kubernetes.io/b: " + annotation,
+                        pod == null ? "" : context.formatted(pod),
+                        container == null ? "" : context.formatted(container)));
+        cluster.settle();
+
+        var document = Document.parse(cluster.signed(Kind.POD, "a").toString());
+        assertThat(document.deployment().pod().sandbox().appArmor()).isEqualTo(isConfined);
+    }
+
     @Test
     void variables_that_double_again_and_again_are_refused() {
         String env = IntStream.range(1, 60)
@@ -291,6 +316,8 @@ class CompilationTest {
                 .hasMessageContaining("cannot mount host paths");
         assertThatThrownBy(() -> compile("", "securityContext: {capabilities: {add: [SYS_ADMIN]}}"))
                 .hasMessageContaining("cannot add capabilities");
+        assertThatThrownBy(() -> compile("securityContext: {appArmorProfile: {type: Unconfined}}", ""))
+                .hasMessageContaining("cannot disable AppArmor");
         assertThatThrownBy(() -> compile("", "ports: [{containerPort: 1, hostPort: 22}]"))
                 .hasMessageContaining("cannot open ports");
         compile("", "");

@@ -112,8 +112,12 @@ final class ProgramFields {
         switch (parts.matches() ? parts.group(1) + "=" + Objects.toString(parts.group(2), "true") : "") {
             case "no-new-privileges=true" -> draft.put("security.noNewPrivileges", true, option);
             case "seccomp=unconfined" -> draft.put("security.seccomp", false, option);
-            case "no-new-privileges=false", "apparmor=unconfined", "label=disable" -> {}
-            default -> draft.findings.refuse(option, "not supported: expected no-new-privileges or seccomp=unconfined");
+            case "apparmor=unconfined" -> draft.put("security.appArmor", false, option);
+            // The node's own profile has the effect of Docker's.
+            case "no-new-privileges=false", "apparmor=docker-default", "label=disable" -> {}
+            default ->
+                draft.findings.refuse(
+                        option, "not supported: expected no-new-privileges, seccomp=unconfined or apparmor=unconfined");
         }
     }
 

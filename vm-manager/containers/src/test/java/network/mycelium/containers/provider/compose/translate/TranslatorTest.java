@@ -50,6 +50,7 @@ class TranslatorTest {
             tmpfs: /run | volumes | [{'kind': 'memory', 'target': '/run'}]
             {cap_drop: [all], read_only: yes} | security | {'dropCapabilities': ['ALL'], 'readOnly': true}
             security_opt: ['no-new-privileges:true'] | security | {'noNewPrivileges': true}
+            security_opt: ['apparmor:unconfined'] | security | {'appArmor': false}
             ulimits: {memlock: -1} | ulimits | {'memlock': {'soft': -1, 'hard': -1}}
             extra_hosts: ['h:host-gateway'] | extraHosts | {'h': 'host-gateway'}
             shm_size: 1gb | shmMiB | 1024

@@ -15,6 +15,7 @@ import network.mycelium.kubernetes.core.workload.Annotations;
 /// applies to all, and a privilege requires that all ask for it.
 record PodSecurity(Compilation compilation) {
     private static final String CONTEXT = "securityContext";
+    private static final String APP_ARMOR_ANNOTATION = "container.apparmor.security.beta.kubernetes.io/";
 
     /// A container's own value, or else the pod's; null if neither has one.
     private Object effective(Compilation.Container container, String... path) {
@@ -51,9 +52,27 @@ record PodSecurity(Compilation compilation) {
                         restricts(
                                 "seccompProfile",
                                 each -> !"Unconfined".equals(effective(each, "seccompProfile", "type"))),
+                "appArmor", restricts("appArmorProfile", this::wantsAppArmor) ? null : false,
                 "userNamespace", hasUserNamespace ? true : null,
                 "capabilities", added(),
                 "dropCapabilities", dropped);
+    }
+
+    /// Charts for Kubernetes before 1.30 use an annotation. It overrides the pod's field.
+    private boolean wantsAppArmor(Compilation.Container container) {
+        String name = APP_ARMOR_ANNOTATION + container.spec().text("name");
+        String annotated = compilation.workload().template().text("metadata", "annotations", name);
+        boolean isAnnotated = !annotated.isEmpty() && container.spec().at(CONTEXT, "appArmorProfile") == null;
+        Object type = isAnnotated ? annotated : effective(container, "appArmorProfile", "type");
+        boolean isUnconfined = "Unconfined".equals(type) || "unconfined".equals(type);
+        if (type != null && !isUnconfined) {
+            compilation
+                    .findings()
+                    .warn(
+                            container.path() + ".securityContext.appArmorProfile",
+                            "the container gets the node's default profile, and runs without one where the host has no AppArmor");
+        }
+        return !isUnconfined;
     }
 
     /// The fields of `setup` about users and groups.

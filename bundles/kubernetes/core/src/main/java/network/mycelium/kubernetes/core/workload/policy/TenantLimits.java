@@ -27,6 +27,7 @@ final class TenantLimits {
                 "mount host paths");
         refuse(compiled, !document.list("security", "capabilities").isEmpty(), "add capabilities");
         refuse(compiled, Boolean.FALSE.equals(document.at("security", "seccomp")), "disable seccomp");
+        refuse(compiled, Boolean.FALSE.equals(document.at("security", "appArmor")), "disable AppArmor");
     }
 
     private static void refuse(CompiledObject compiled, boolean applies, String action) {
