@@ -187,6 +187,44 @@ class PublicIpfsIT {
     }
 
     @Test
+    void a_guest_and_kubo_read_only_what_is_published_by_a_node_whose_members_use_port_4001() throws Exception {
+        Kubo server = swarm.kubo("dhtserver");
+        Host host = swarm.host();
+        NodeProcess owner = network.node("owner", host.prefix());
+        owner.send("node", "config", "network.mycelium.libp2p", "listen=/ip4/0.0.0.0/tcp/4001")
+                .ok();
+        await().until(() -> TestNetwork.address(owner).contains("/tcp/4001/"));
+        network.init(owner);
+        NodeProcess guest =
+                network.join(owner, network.node("guest", swarm.host().prefix()), "guest", "--guest");
+        guest.send("node", "config", "network.mycelium.ipfs", "fetch.timeout.seconds=10")
+                .ok();
+        guest.send("component", "load", "ipfs").ok();
+        owner.send("component", "load", COMPONENT).ok();
+        owner.send("node", "config", KuboSwarm.SETTINGS, "bootstrap=" + server.address())
+                .ok();
+        KuboSwarm.awaitStatus(owner, "state", "connected");
+        List<String> cids = new ArrayList<>();
+        for (String name : List.of("published", "withdrawn", "private")) {
+            cids.add(find(
+                    "baf\\w+",
+                    owner.send("ipfs", "add", file(name, name).toString()).ok().out()));
+        }
+        owner.send("ipfs", "publish", cids.get(0)).ok();
+        owner.send("ipfs", "publish", cids.get(1)).ok();
+        owner.send("ipfs", "unpublish", cids.get(1)).ok();
+
+        assertThat(guest.send("ipfs", "cat", cids.get(0)).ok().out()).contains("published");
+        assertThat(guest.send("ipfs", "cat", cids.get(1)).err()).contains("did not arrive");
+        assertThat(guest.send("ipfs", "cat", cids.get(2)).err()).contains("did not arrive");
+
+        Kubo reader = swarm.kubo("dhtclient");
+        String id = KuboSwarm.status(owner).getString("id");
+        reader.run("swarm", "connect", "/ip4/%s/tcp/4002/p2p/%s".formatted(KuboSwarm.publicAddress(host), id));
+        assertThat(reader.run("cat", cids.get(0))).contains("published");
+    }
+
+    @Test
     void a_node_without_a_network_joins_the_lan_dht_of_kubo() throws Exception {
         Host kuboHost = swarm.host();
         Kubo kubo = swarm.kubo(kuboHost, kuboHost.address(), "dht");

@@ -41,6 +41,7 @@ final class PublicHost {
     private final PublicSettings settings;
     private final SeparateHost separate;
     private final Host host;
+    private final Host members;
     private final DialPolicy policy;
     private final IdleConnections connections;
     private final StreamNetwork network;
@@ -74,12 +75,14 @@ final class PublicHost {
     PublicHost(
             PublicSettings settings,
             SeparateHost separate,
+            Host members,
             ContentSharing sharing,
             ExportSet published,
             Metrics metrics) {
         this.settings = settings;
         this.separate = separate;
         this.host = separate.host();
+        this.members = members;
         this.policy = new DialPolicy(settings.isLan());
         this.connections = new IdleConnections(host, settings.connections(), System::nanoTime);
         this.trimming = ControlLoop.every("ipfs-public connections", TRIM, connections::trim);
@@ -145,11 +148,19 @@ final class PublicHost {
     }
 
     private void listen() {
+        listenFailure = listenOn(settings.listen());
+        if (listenFailure.isPresent()) {
+            settings.fallback(members.addresses()).ifPresent(other -> listenFailure = listenOn(other));
+        }
+    }
+
+    /// @return why it failed
+    private Optional<String> listenOn(List<Multiaddr> addresses) {
         try {
-            separate.listenOn(settings.listen());
-            listenFailure = Optional.empty();
+            separate.listenOn(addresses);
+            return Optional.empty();
         } catch (IOException e) {
-            listenFailure = Optional.of(e.getMessage());
+            return Optional.of(e.getMessage());
         }
     }
 

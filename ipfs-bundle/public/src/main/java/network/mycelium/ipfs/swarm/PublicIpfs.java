@@ -15,6 +15,7 @@ import network.mycelium.identity.Statements;
 import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.ipfs.ExportSet;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.HostFactory;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.SeparateHost;
@@ -41,6 +42,7 @@ public final class PublicIpfs {
     private final Path directory;
     private final PublicConfig config;
     private final HostFactory hosts;
+    private final Host members;
     private final ContentStore content;
     private final ContentSharing sharing;
     private final PublicationMarks marks;
@@ -55,6 +57,7 @@ public final class PublicIpfs {
             BundleContext context,
             PublicConfig config,
             @Reference HostFactory hosts,
+            @Reference Host members,
             @Reference ContentStore content,
             @Reference ContentSharing sharing,
             @Reference NetworkIdentity identity) {
@@ -62,6 +65,7 @@ public final class PublicIpfs {
                 Path.of(context.getProperty("mycelium.home"), "state", "ipfs-public"),
                 config,
                 hosts,
+                members,
                 content,
                 sharing,
                 () -> identity.network().isPresent());
@@ -71,12 +75,14 @@ public final class PublicIpfs {
             Path directory,
             PublicConfig config,
             HostFactory hosts,
+            Host members,
             ContentStore content,
             ContentSharing sharing,
             BooleanSupplier isInNetwork) {
         this.directory = directory;
         this.config = config;
         this.hosts = hosts;
+        this.members = members;
         this.content = content;
         this.sharing = sharing;
         this.marks = new PublicationMarks(
@@ -121,7 +127,7 @@ public final class PublicIpfs {
     private void start(PublicSettings settings) throws IOException {
         SeparateHost separate = hosts.create(directory, PublicHost.limits(settings));
         ExportSet exported = sharing.exportSet();
-        var host = new PublicHost(settings, separate, sharing, exported, metrics);
+        var host = new PublicHost(settings, separate, members, sharing, exported, metrics);
         var publisher = new Publisher(marks, content, sharing, exported, host);
         running = Optional.of(new Running(host, publisher, exported));
         host.start(publisher::rejoined, publisher::wakeAnnouncer);

@@ -3,6 +3,7 @@ package network.mycelium.ipfs.swarm;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.core.dns.DnsaddrResolver;
@@ -74,6 +75,19 @@ record PublicSettings(
             }
         }
         return addresses;
+    }
+
+    /// Where to listen if [#listen] failed: on the next port if that is the default, and the members' host has it.
+    ///
+    /// @param members the addresses of the host for members
+    Optional<List<Multiaddr>> fallback(List<Multiaddr> members) {
+        boolean isTaken =
+                members.stream().anyMatch(address -> address.toString().matches("/ip[46]/[^/]+/tcp/4001(/ws)?"));
+        return Optional.of(everywhere(4002)).filter(_ -> isTaken && listen.equals(everywhere(4001)));
+    }
+
+    private static List<Multiaddr> everywhere(int port) {
+        return List.of(Multiaddr.parse("/ip4/0.0.0.0/tcp/" + port), Multiaddr.parse("/ip6/::/tcp/" + port));
     }
 
     String protocol() {

@@ -78,7 +78,8 @@ final class PublicNode {
         methods.put("listen", _ -> new String[] {"/ip4/127.0.0.1/tcp/0"});
         methods.put("dht", _ -> "lan");
         settings.forEach((name, value) -> methods.put(name, _ -> value));
-        ipfs = new PublicIpfs(state(), Fakes.of(PublicConfig.class, methods), hosts, content, sharing, () -> false);
+        ipfs = new PublicIpfs(
+                state(), Fakes.of(PublicConfig.class, methods), hosts, memberHost, content, sharing, () -> false);
         ipfs.activate();
         return this;
     }
