@@ -22,13 +22,11 @@ import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.members.MemberImages;
 import network.mycelium.containers.images.model.ImageFault;
-import network.mycelium.containers.images.registry.Login;
-import network.mycelium.containers.images.registry.RegistryRoutes;
-import network.mycelium.containers.images.registry.RegistrySettings;
 import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.network.bridge.Subnet;
+import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Runtime;
 import network.mycelium.containers.runtime.RuntimeFault;
@@ -70,6 +68,7 @@ public final class Engine {
     private final NetworkIdentity identity;
     private final MemberImages members;
     private final Images images;
+    private final Tenants tenants;
     private final ServiceAddresses addresses;
     private final Map<String, Unpacked> adopted = new ConcurrentHashMap<>();
     private final CompletableFuture<Parts> parts = new CompletableFuture<>();
@@ -77,6 +76,7 @@ public final class Engine {
     private final Thread opening = Thread.ofVirtual().name("containers-open").unstarted(this::begin);
     private volatile ContainersConfig config;
     private volatile boolean leavesContainers;
+    private final RegistryAccess registries = new RegistryAccess(() -> config);
 
     @Activate
     public Engine(
@@ -85,8 +85,10 @@ public final class Engine {
             @Reference Host host,
             @Reference Presence presence,
             @Reference NetworkIdentity identity,
-            @Reference SealedStatements sealed)
+            @Reference SealedStatements sealed,
+            @Reference Tenants tenants)
             throws ImageFault, IOException {
+        this.tenants = tenants;
         this.config = config;
         this.home = Path.of(context.getProperty("mycelium.home")).resolve("state/containers");
         // Images are fetched again, and what runs is of this machine.
@@ -102,12 +104,7 @@ public final class Engine {
                 () -> OtherMember.unreachableOperators(host, identity, presence));
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
-                        .with(new RegistrySettings(
-                                registry -> helper(registry).or(() -> logins.of(registry)),
-                                this::isPlain,
-                                RegistrySettings.USUAL.patience(),
-                                this::isAllowed,
-                                this::routes))
+                        .with(registries.settings(logins))
                         .with(policy(config))
                         .withImports(home.resolveSibling("image-imports")),
                 members);
@@ -119,28 +116,6 @@ public final class Engine {
 
     private static ImagePolicy policy(ContainersConfig config) {
         return new ImagePolicy(Set.copyOf(List.of(config.image_keys())), ImageKeys::isSigned);
-    }
-
-    private Optional<Login> helper(String registry) {
-        return new CredentialHelpers(List.of(config.registry_helpers()), "docker-credential-").of(registry);
-    }
-
-    private boolean isPlain(String registry) {
-        return List.of(config.plain_registries()).contains(registry);
-    }
-
-    private RegistryRoutes routes() {
-        ContainersConfig now = config;
-        return RegistryRoutes.of(
-                List.of(now.registry_mirrors()),
-                now.registry_proxy(),
-                List.of(now.registry_ca_files()),
-                System.getenv());
-    }
-
-    private boolean isAllowed(String registry) {
-        List<String> allowed = List.of(config.allowed_registries());
-        return allowed.isEmpty() || allowed.contains(registry);
     }
 
     /// Containers that run stay: what concerns their network and their images holds for them at once, the rest for new
@@ -263,6 +238,13 @@ public final class Engine {
 
     public Images images() {
         return images;
+    }
+
+    /// The images for a deployment in this namespace, which may be a tenant.
+    public Images images(String namespace) {
+        return tenants.quota(namespace)
+                .map(quota -> images.within(registries.of(namespace, quota)))
+                .orElse(images);
     }
 
     /// The images of other members.

@@ -22,6 +22,7 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.containers.images.registry.Confinement;
 import network.mycelium.containers.images.registry.Login;
 import network.mycelium.containers.images.registry.Registries;
 import network.mycelium.containers.images.serve.Registry;
@@ -51,7 +52,8 @@ public final class Images implements AutoCloseable {
     private final ImagePlatforms platforms;
     private final ImageReader reader;
     private volatile ImagePolicy policy;
-    private final Workers workers = new Workers();
+    private final Workers workers;
+    private final List<ImageSource> others;
 
     /// As usual: every image may run, and only registries on the loopback are contacted.
     ///
@@ -66,22 +68,38 @@ public final class Images implements AutoCloseable {
     /// @param others who are asked before any registry
     /// @throws ImageFault if the directory is unusable
     public Images(ImageSettings settings, ImageSource... others) throws ImageFault {
-        try {
-            this.store = new ImageStore(settings.home(), settings.quotaBytes(), settings.rules(), settings.imports());
-        } catch (IOException e) {
-            throw fault("Images cannot be stored in " + settings.home(), e);
-        }
-        this.registries = new Registries(settings.registries());
-        List<Origin> known = Stream.of(others).<Origin>map(Members::new).toList();
+        this(open(settings), new Registries(settings.registries()), List.of(others), settings.policy(), new Workers());
+    }
+
+    private Images(
+            ImageStore store, Registries registries, List<ImageSource> others, ImagePolicy policy, Workers workers) {
+        this.store = store;
+        this.registries = registries;
+        this.others = others;
+        this.workers = workers;
+        List<Origin> known = others.stream().<Origin>map(Members::new).toList();
         this.members = new Fetcher(store, known);
         this.fetcher = new Fetcher(
                 store, Stream.concat(known.stream(), Stream.of(registries)).toList());
         this.signatures = new Signatures(store, fetcher);
         this.memberSignatures = new Signatures(store, members);
-        this.tags = new TagResolver(store, List.of(others), fetcher, registries);
+        this.tags = new TagResolver(store, others, fetcher, registries);
         this.platforms = new ImagePlatforms(store, fetcher);
         this.reader = new ImageReader(store, fetcher, platforms);
-        this.policy = settings.policy();
+        this.policy = policy;
+    }
+
+    private static ImageStore open(ImageSettings settings) throws ImageFault {
+        try {
+            return new ImageStore(settings.home(), settings.quotaBytes(), settings.rules(), settings.imports());
+        } catch (IOException e) {
+            throw fault("Images cannot be stored in " + settings.home(), e);
+        }
+    }
+
+    /// A view for one task, which contacts registries only within the limits. Do not close it.
+    public Images within(Confinement limits) {
+        return new Images(store, registries.within(limits), others, policy, workers);
     }
 
     /// Whose images may run from now on. Containers that run stay.

@@ -174,7 +174,7 @@ class TagsAndCopiesTest {
         renew(operator);
         failure = 403;
 
-        assertThatThrownBy(() -> renew(operator)).hasMessageContainingAll("refused", "container login");
+        assertThatThrownBy(() -> renew(operator)).hasMessageContainingAll("denied access", "container login");
     }
 
     @Test

@@ -14,6 +14,7 @@ import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Resolved;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageHealth;
@@ -72,9 +73,10 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         if (known.isPresent() && !again) {
             return pinned.with(Document.IMAGE_ARCHITECTURES, known.get().isEmpty() ? null : known.get());
         }
+        Images images = engine.images(deployment.namespace());
         Map<String, List<String>> byImage = new LinkedHashMap<>();
         for (String image : deployment.images()) {
-            byImage.put(image, engine.images().architectures(Reference.parse(image)));
+            byImage.put(image, images.architectures(Reference.parse(image)));
         }
         List<String> shared = new ArrayList<>(byImage.get(deployment.image()));
         byImage.values().forEach(shared::retainAll);
@@ -91,7 +93,7 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         List<String> usable = result.deployment().placement().usableArchitectures();
         if (fetches) {
             for (String image : deployment.images()) {
-                fetchForOthers(engine, Reference.parse(image), usable, directing.nodes(), warnings);
+                fetchForOthers(images, Reference.parse(image), usable, directing.nodes(), warnings);
             }
         }
         return result;
@@ -101,13 +103,13 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
     ///
     /// @param wanted the architectures on which it may run
     public static void fetchForOthers(
-            Engine engine, Reference image, List<String> wanted, List<NodeReport> nodes, Warnings warnings)
+            Images images, Reference image, List<String> wanted, List<NodeReport> nodes, Warnings warnings)
             throws ImageFault {
         for (String architecture : wanted) {
             if (!architecture.equals(Architectures.here())
                     && nodes.stream().map(Architectures::of).anyMatch(architecture::equals)) {
                 try {
-                    engine.images().fetchLayers(engine.images().find(image, Platform.of(architecture)));
+                    images.fetchLayers(images.find(image, Platform.of(architecture)));
                 } catch (ImageFault e) {
                     warnings.note("The nodes with %s have to download %s themselves. %s"
                             .formatted(architecture, image.familiar(), e.getMessage()));
@@ -122,7 +124,8 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
             Reference reference = Reference.parse(each.image());
             boolean isPinned = reference.digest().isPresent() && directing.uses(document.deployment(), each.image());
             if (!isPinned && !pinned.containsKey(each.image())) {
-                pinned.put(each.image(), resolve(reference).reference().familiar());
+                pinned.put(
+                        each.image(), resolve(document, reference).reference().familiar());
             }
         }
         if (pinned.isEmpty()) {
@@ -133,8 +136,9 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         return directing.changed(fields, true);
     }
 
-    private Image resolve(Reference reference) throws ImageFault {
-        Resolved found = engine.images().renew(reference);
+    private Image resolve(Document document, Reference reference) throws ImageFault {
+        Images images = engine.images(document.deployment().namespace());
+        Resolved found = images.renew(reference);
         if (found.isSuspect()) {
             warnings.warn(found.warning().orElseThrow());
         } else if (found.warning().isPresent()) {
@@ -142,7 +146,7 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         }
         Image image = found.image();
         if (fetches) {
-            engine.images().fetchLayers(image);
+            images.fetchLayers(image);
         }
         return image;
     }
@@ -152,7 +156,7 @@ public record ImagePinning(Engine engine, DeploymentDirectives directing, boolea
         if (!again && reference.digest().isPresent() && directing.isDeployed(document.deployment())) {
             return document;
         }
-        Image image = resolve(reference);
+        Image image = resolve(document, reference);
         Map<String, Object> fields = new LinkedHashMap<>(document.fields());
         fields.put("image", image.reference().familiar());
         if (document.deployment().job().isPresent()) {

@@ -94,8 +94,8 @@ public final class ContainerDriver implements RuntimeDriver {
             Map<String, LocalImage> images = new HashMap<>();
             for (String name : deployment.images()) {
                 Image found = context.interruptibly(() -> image(deployment, name));
-                Unpacked unpacked =
-                        ends.add(context.interruptibly(() -> engine.images().unpack(found)));
+                Unpacked unpacked = ends.add(context.interruptibly(
+                        () -> engine.images(deployment.namespace()).unpack(found)));
                 images.put(name, new LocalImage(found.config(), unpacked.layers()));
             }
             LocalImage image = images.get(deployment.image());
@@ -197,8 +197,8 @@ public final class ContainerDriver implements RuntimeDriver {
 
     private Image image(Deployment deployment, String name) throws IOException, UnfitException {
         var reference = network.mycelium.containers.images.model.Reference.parse(name);
-        ArchitectureCheck.require(deployment, reference, engine.images());
-        return engine.images().find(reference, Platform.here());
+        ArchitectureCheck.require(deployment, reference, engine.images(deployment.namespace()));
+        return engine.images(deployment.namespace()).find(reference, Platform.here());
     }
 
     private AttachedVolumes attach(Deployment deployment, TaskContext context) throws Exception {

@@ -119,8 +119,8 @@ public final class VmDriver implements RuntimeDriver {
             claims.reserve(deployment, ends, context::restart);
             MachineSpec spec = engine.spec(deployment);
             Fence fence = claims.fence(deployment).orElseThrow();
-            AttachedVolumes disks = ends.add(context.interruptibly(
-                    () -> volumes.attachDevices(deployment, fence, ReplicatedDevices.content(engine, spec))));
+            AttachedVolumes disks = ends.add(context.interruptibly(() -> volumes.attachDevices(
+                    deployment, fence, ReplicatedDevices.content(engine, spec, deployment.instance()))));
             WantedVm plain = wanted(deployment, context.document());
             var wanted = new WantedVm(deployment, plain.token(), plain.shape(), plain.admission(), disks.devices());
             Machine machine = context.interruptibly(() -> {

@@ -353,7 +353,7 @@ public final class MachineEngine implements Host {
 
     @Override
     public Boot boot(MachineSpec spec) throws IOException {
-        Unpacked image = disks.unpack(spec.image());
+        Unpacked image = disks.unpack(deployment(spec), spec.image());
         Optional.ofNullable(images.put(spec.name(), image)).ifPresent(Unpacked::close);
         return disks.boot(image);
     }

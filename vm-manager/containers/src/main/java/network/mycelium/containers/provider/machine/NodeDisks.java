@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.component.Director;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Platform;
@@ -89,10 +90,14 @@ public final class NodeDisks {
     }
 
     /// The image stays on this node until the result is closed.
-    Unpacked unpack(String image) throws IOException {
+    ///
+    /// @param deployment `NAME` or `NAME.NAMESPACE`
+    Unpacked unpack(String deployment, String image) throws IOException {
         try {
             var reference = network.mycelium.containers.images.model.Reference.parse(image);
-            return engine.images().unpack(engine.images().find(reference, Platform.here()));
+            String[] parts = deployment.split("\\.", 2);
+            Images images = engine.images(parts.length == 2 ? parts[1] : Deployment.DEFAULT_NAMESPACE);
+            return images.unpack(images.find(reference, Platform.here()));
         } catch (ImageFault e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -187,7 +192,7 @@ public final class NodeDisks {
         String machine = machine(deployment);
         StoredDisk disk = find(machine, id);
         awaitStop(deployment, machine, disk);
-        try (Unpacked image = unpack(image(deployment, id))) {
+        try (Unpacked image = unpack(deployment, image(deployment, id))) {
             Path base = boot(image).disk();
             Optional<NodeDevices> devices =
                     attached(machine).filter(open -> open.stored().id().equals(id));

@@ -65,11 +65,11 @@ public final class ReplicatedDevices implements Devices {
     }
 
     /// What the new disks of a VM start with: its image, the firmware's variables, or zeros.
-    public static FirstContent content(MachineEngine engine, MachineSpec spec) {
+    public static FirstContent content(MachineEngine engine, MachineSpec spec, String deployment) {
         return (volume, image) -> {
             Files.deleteIfExists(image);
             if (volume.source().equals(Volume.VM_DISK)) {
-                try (Unpacked unpacked = engine.disks().unpack(spec.image())) {
+                try (Unpacked unpacked = engine.disks().unpack(deployment, spec.image())) {
                     SparseFiles.copy(engine.disks().boot(unpacked).disk(), image);
                 }
             } else if (volume.source().equals(Volume.VM_UEFI)) {

@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import network.mycelium.component.state.StateCopy;
-import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.provider.Engine;
@@ -47,23 +45,25 @@ public final class StandbyImages {
     }
 
     private void reconcile() {
-        Set<String> wanted = copies.copies().stream()
+        // The namespace of each image.
+        Map<String, String> wanted = new HashMap<>();
+        copies.copies().stream()
                 .filter(copy ->
                         copy.use() == StateCopy.Use.IN_SYNC && engine.problem().isEmpty())
                 .flatMap(copy -> VolumeName.parse(copy.name()).stream())
                 .filter(copies::isWanted)
                 .flatMap(name -> copies.nodes.signed(name).stream())
-                .flatMap(signed -> signed.deployment().images().stream())
-                .collect(Collectors.toSet());
+                .map(signed -> signed.deployment())
+                .forEach(one -> one.images().forEach(image -> wanted.put(image, one.namespace())));
         List.copyOf(held.keySet()).stream()
-                .filter(image -> !wanted.contains(image))
+                .filter(image -> !wanted.containsKey(image))
                 .forEach(image -> held.remove(image).close());
-        for (String image : wanted) {
+        for (String image : wanted.keySet()) {
             try {
                 if (!held.containsKey(image) && !loop.isClosed()) {
                     var reference = network.mycelium.containers.images.model.Reference.parse(image);
-                    Image found = engine.images().find(reference, Platform.here());
-                    held.put(image, engine.images().unpack(found));
+                    Images images = engine.images(wanted.get(image));
+                    held.put(image, images.unpack(images.find(reference, Platform.here())));
                 }
             } catch (IOException e) {
                 LOG.log(Level.DEBUG, "{0} is not ready for a failover: {1}", image, e.getMessage());

@@ -53,7 +53,11 @@ public final class RunnerService implements ContainerRunner {
             engine.images().fetchLayers(found.image());
             var pinned = found.image().reference();
             ImagePinning.fetchForOthers(
-                    engine, pinned, engine.images().architectures(pinned), director.nodes(), ImagePinning.REFUSE);
+                    engine.images(),
+                    pinned,
+                    engine.images().architectures(pinned),
+                    director.nodes(),
+                    ImagePinning.REFUSE);
             return pinned.familiar();
         } catch (IOException e) {
             throw unlessInterrupted(e);

@@ -53,7 +53,7 @@ public final class TagResolver {
             current = fetcher.find(tag, registry);
         } catch (IOException e) {
             if (DeniedException.isIn(e)) {
-                throw unknown(tag, "%s refused: %s".formatted(tag.registry(), ImageFault.reason(e)));
+                throw unknown(tag, "%s cannot be used: %s".formatted(tag.registry(), ImageFault.reason(e)));
             }
             return lastKnown(tag, known, e);
         }

@@ -2,7 +2,7 @@ package network.mycelium.containers.images.model;
 
 import java.io.IOException;
 
-/// A registry denied access. Unlike an outage, that does not pass.
+/// A registry denied access, or may not be contacted. Unlike an outage, that does not pass.
 public final class DeniedException extends IOException {
     private static final long serialVersionUID = 1;
 

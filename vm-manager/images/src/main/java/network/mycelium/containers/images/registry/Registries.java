@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Origin;
@@ -25,29 +26,46 @@ public final class Registries implements Origin {
 
     private final RegistrySettings settings;
     private final Web web;
-    private final Tokens tokens;
+    /// By the host in an image's name.
+    private final Function<String, Tokens> tokens;
 
     public Registries(RegistrySettings settings) {
         this.settings = settings;
         this.web = new Web(settings);
-        this.tokens = new Tokens(web, settings);
+        var all = new Tokens(web, settings);
+        this.tokens = _ -> all;
+    }
+
+    private Registries(Registries free, Confinement limits) {
+        this.settings = free.settings;
+        this.web = free.web.within(limits);
+        var confined = new Tokens(web, settings);
+        this.tokens = host -> limits.isTrusted().test(host) ? free.tokens.apply(host) : confined;
+    }
+
+    /// The same registries, as far as the limits permit.
+    public Registries within(Confinement limits) {
+        return new Registries(this, limits);
+    }
+
+    /// A request to the registry or the mirror that a reference names.
+    private interface Request {
+        Web.Answer sendTo(Reference source) throws IOException;
     }
 
     @Override
     public Optional<Found> find(Reference reference) throws IOException {
-        String name = reference.digest().map(Digest::toString).orElse(reference.tag());
-        return document(reference, name);
-    }
-
-    private Optional<Found> document(Reference reference, String name) throws IOException {
-        try (Web.Answer answer = get(reference, "manifests/" + name, Map.of("Accept", ACCEPTED))) {
+        try (Web.Answer answer = ask(reference, this::manifest)) {
             if (answer.status() == 404) {
                 return Optional.empty();
             }
             if (answer.status() != 200) {
                 throw answer.failure();
             }
-            String type = answer.header("Content-Type").orElse("").replaceFirst("\\s*;.*", "");
+            if (answer.isHead()) {
+                return described(answer).map(image -> new Found(image, Optional.empty()));
+            }
+            String type = mediaType(answer);
             byte[] json = answer.content(DocumentReader.MAX_DOCUMENT);
             String known = MediaTypes.DOCUMENTS.contains(type)
                     ? type
@@ -59,6 +77,37 @@ public final class Registries implements Origin {
         }
     }
 
+    /// Docker Hub counts each GET of a manifest as a pull, so a tag is resolved by HEAD where that tells enough. An
+    /// error is requested again by GET, since only its body has the reason.
+    private Web.Answer manifest(Reference source) throws IOException {
+        String path = "manifests/" + source.digest().map(Digest::toString).orElse(source.tag());
+        Map<String, String> headers = Map.of("Accept", ACCEPTED);
+        if (source.digest().isEmpty()) {
+            Web.Answer head = send("HEAD", source, path, "pull", headers, Web.Body.NONE);
+            if (RetryPolicy.isTransient(head.status()) || described(head).isPresent()) {
+                return head;
+            }
+            head.close();
+        }
+        return send("GET", source, path, "pull", headers, Web.Body.NONE);
+    }
+
+    private static String mediaType(Web.Answer answer) {
+        return answer.header("Content-Type").orElse("").replaceFirst("\\s*;.*", "");
+    }
+
+    /// Empty unless the headers alone describe a document.
+    private static Optional<Descriptor> described(Web.Answer head) {
+        String digest = head.header("Docker-Content-Digest").orElse("");
+        long size = head.connection().getContentLengthLong();
+        return head.status() == 200
+                        && digest.matches("sha256:[0-9a-f]{64}")
+                        && size > 0
+                        && MediaTypes.DOCUMENTS.contains(mediaType(head))
+                ? Optional.of(new Descriptor(mediaType(head), Digest.parse(digest), size))
+                : Optional.empty();
+    }
+
     @Override
     public Optional<InputStream> open(Reference reference, Descriptor blob, long offset) throws IOException {
         boolean document = MediaTypes.DOCUMENTS.contains(blob.mediaType());
@@ -67,7 +116,8 @@ public final class Registries implements Origin {
         if (offset > 0) {
             headers.put("Range", "bytes=%d-".formatted(offset));
         }
-        Web.Answer answer = get(reference, (document ? "manifests/" : "blobs/") + blob.digest(), headers);
+        String path = (document ? "manifests/" : "blobs/") + blob.digest();
+        Web.Answer answer = ask(reference, source -> send("GET", source, path, "pull", headers, Web.Body.NONE));
         boolean done = false;
         try {
             if (answer.status() == 404) {
@@ -92,12 +142,12 @@ public final class Registries implements Origin {
     }
 
     /// Asks the mirrors, then the registry itself.
-    private Web.Answer get(Reference reference, String path, Map<String, String> headers) throws IOException {
+    private Web.Answer ask(Reference reference, Request request) throws IOException {
         List<Reference> mirrored = settings.currentRoutes().mirrored(reference);
         var failures = new StringBuilder();
         for (Reference mirror : mirrored) {
             try {
-                Web.Answer answer = send("GET", mirror, path, "pull", headers, Web.Body.NONE);
+                Web.Answer answer = request.sendTo(mirror);
                 if (answer.status() == 200 || answer.status() == 206) {
                     return answer;
                 }
@@ -110,7 +160,7 @@ public final class Registries implements Origin {
             }
         }
         try {
-            return send("GET", reference, path, "pull", headers, Web.Body.NONE);
+            return request.sendTo(reference);
         } catch (IOException e) {
             throw failures.isEmpty() ? e : new IOException(ImageFault.reason(e) + failures, e);
         }
@@ -151,7 +201,7 @@ public final class Registries implements Origin {
         URI to =
                 base(reference.registry()).resolve(reference.repository() + "/").resolve(path);
         String scope = "repository:%s:%s".formatted(reference.repository(), actions);
-        return send(tokens, method, reference.registry(), to, scope, headers, body);
+        return send(tokens.apply(reference.registry()), method, reference.registry(), to, scope, headers, body);
     }
 
     private URI base(String host) throws IOException {
@@ -171,7 +221,7 @@ public final class Registries implements Origin {
         for (boolean again = false; ; again = true) {
             Map<String, String> all = new HashMap<>(headers);
             authorization.ifPresent(value -> all.put("Authorization", value));
-            Web.Answer answer = web.send(method, to, all, body);
+            Web.Answer answer = known.web().send(method, to, all, body);
             if (answer.status() != 401 || again) {
                 return answer;
             }

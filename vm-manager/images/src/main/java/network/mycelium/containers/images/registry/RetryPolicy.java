@@ -18,11 +18,15 @@ final class RetryPolicy {
 
     private RetryPolicy() {}
 
+    static boolean isTransient(int status) {
+        return TRANSIENT.contains(status);
+    }
+
     /// @param retryAfter the response's `Retry-After` header: seconds, or a date
     /// @param retries how often the request was repeated already
     /// @return empty if the response is final
     static Optional<Duration> delay(int status, Optional<String> retryAfter, int retries, Instant now) {
-        if (!TRANSIENT.contains(status) || retries >= MAX_RETRIES) {
+        if (!isTransient(status) || retries >= MAX_RETRIES) {
             return Optional.empty();
         }
         return retryAfter

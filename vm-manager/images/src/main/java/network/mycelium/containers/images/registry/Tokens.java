@@ -32,6 +32,11 @@ final class Tokens {
         this.settings = settings;
     }
 
+    /// The client by which the tokens are requested, and then shown.
+    Web web() {
+        return web;
+    }
+
     /// What was good for this before.
     ///
     /// @param what host and scope

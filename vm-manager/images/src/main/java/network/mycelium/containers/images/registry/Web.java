@@ -29,10 +29,22 @@ final class Web {
     private static final String AUTHORIZATION = "Authorization";
 
     private final RegistrySettings settings;
-    private final TrustedAuthorities authorities = new TrustedAuthorities();
+    private final TrustedAuthorities authorities;
+    private final Optional<Confinement> confinement;
 
     Web(RegistrySettings settings) {
+        this(settings, new TrustedAuthorities(), Optional.empty());
+    }
+
+    private Web(RegistrySettings settings, TrustedAuthorities authorities, Optional<Confinement> confinement) {
         this.settings = settings;
+        this.authorities = authorities;
+        this.confinement = confinement;
+    }
+
+    /// A client that checks each address before it connects.
+    Web within(Confinement limits) {
+        return new Web(settings, authorities, Optional.of(limits));
     }
 
     /// Opens the request body, once for each attempt.
@@ -75,6 +87,10 @@ final class Web {
                 }
                 return bytes;
             }
+        }
+
+        boolean isHead() {
+            return "HEAD".equals(connection.getRequestMethod());
         }
 
         boolean isDenied() {
@@ -169,6 +185,9 @@ final class Web {
     private HttpURLConnection open(URI to) throws IOException {
         RegistryRoutes routes = settings.currentRoutes();
         Optional<URI> proxy = routes.proxyFor(to);
+        if (confinement.isPresent()) {
+            confinement.get().require(to, proxy.isPresent());
+        }
         HttpURLConnection connection = proxy.isPresent()
                 ? through(proxy.get(), to)
                 : (HttpURLConnection) to.toURL().openConnection();

@@ -17,8 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Fetcher;
+import network.mycelium.containers.images.model.DeniedException;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
@@ -29,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Registries that ask who is there, break off, send on, and lie.
 class RegistriesTest {
@@ -219,7 +223,7 @@ class RegistriesTest {
         assertThat(registries.find(name())).isEmpty();
         assertThat(requests)
                 .map(request -> request.split("/", -1)[2])
-                .containsExactly("empty", "full", "empty", "full", "a");
+                .containsExactly("empty", "full", "empty", "empty", "full", "full", "a", "a");
     }
 
     @Test
@@ -240,6 +244,63 @@ class RegistriesTest {
         for (String alias : List.of("https://index.docker.io/v1/", "registry-1.docker.io", "docker.io")) {
             assertThat(Reference.registry(alias)).isEqualTo("docker.io");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200, true, HEAD GET HEAD",
+        "200, false, HEAD GET HEAD GET",
+        "405, true, HEAD GET HEAD GET",
+        "404, true, HEAD GET HEAD GET"
+    })
+    void a_known_tag_costs_no_get_if_head_describes_it(int status, boolean hasDigest, String expected)
+            throws IOException {
+        byte[] index = "{\"schemaVersion\":2,\"manifests\":[]}".getBytes(UTF_8);
+        List<String> methods = new CopyOnWriteArrayList<>();
+        on("/v2/a/web/manifests/", exchange -> {
+            methods.add(exchange.getRequestMethod());
+            exchange.getResponseHeaders().set("Content-Type", MediaTypes.INDEX);
+            if (hasDigest) {
+                exchange.getResponseHeaders()
+                        .set("Docker-Content-Digest", Digest.of(index).toString());
+            }
+            if (exchange.getRequestMethod().equals("HEAD")) {
+                exchange.getResponseHeaders().set("Content-Length", "" + index.length);
+                send(exchange, status, new byte[0]);
+            } else {
+                send(exchange, 200, index);
+            }
+        });
+
+        var image = new Descriptor(MediaTypes.INDEX, Digest.of(index), index.length);
+        assertThat(List.of(fetcher.find(name()), fetcher.find(name()))).containsOnly(image);
+
+        assertThat(store.blob(image.digest()).orElseThrow()).hasBinaryContent(index);
+        assertThat(String.join(" ", methods)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"registry, 0", "redirect, 1", "token, 1"})
+    void a_closed_address_is_contacted_only_for_a_trusted_registry(String way, int open) throws IOException {
+        on("/far", exchange -> send(exchange, 200, "{\"token\":\"t1\"}".getBytes(UTF_8)));
+        on("/v2/a/web/blobs/", exchange -> {
+            exchange.getResponseHeaders().set("Location", "http://%s/far".formatted(host));
+            exchange.getResponseHeaders().set("WWW-Authenticate", "Bearer realm=\"http://%s/far\"".formatted(host));
+            boolean hasToken = exchange.getRequestHeaders().containsKey("Authorization");
+            send(exchange, hasToken ? 200 : way.equals("token") ? 401 : 307, new byte[0]);
+        });
+        // The test has one address, which closes after the requests that stand for a public one.
+        Predicate<InetAddress> isOpen = _ -> requests.size() < open;
+
+        Registries confined = registries.within(new Confinement(_ -> false, isOpen, "is closed"));
+        assertThatThrownBy(() -> confined.open(name(), LAYER, 0))
+                .isInstanceOf(DeniedException.class)
+                .hasMessage(host + " is closed");
+        assertThat(requests).hasSize(open);
+
+        Registries trusted = registries.within(new Confinement(host::equals, isOpen, "is closed"));
+        trusted.open(name(), LAYER, 0).orElseThrow().close();
+        assertThat(requests).anyMatch(request -> request.startsWith("/far"));
     }
 
     @Test

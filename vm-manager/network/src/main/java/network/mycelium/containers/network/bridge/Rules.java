@@ -16,18 +16,6 @@ import java.util.stream.Stream;
 record Rules(String name, String cables, String machines) {
     private static final String TENANTS = "-tenants";
 
-    /// What is not the public internet: private, shared, link-local, benchmark and reserved addresses.
-    private static final List<String> PRIVATE = List.of(
-            "0.0.0.0/8",
-            "10.0.0.0/8",
-            "100.64.0.0/10",
-            "169.254.0.0/16",
-            "172.16.0.0/12",
-            "192.0.0.0/24",
-            "192.168.0.0/16",
-            "198.18.0.0/15",
-            "224.0.0.0/3");
-
     /// With `br_netfilter`, the frames of the host's own bridges pass here too.
     private static final String NO_ROUTER = """
             meta iifkind "bridge" meta oifkind "bridge" accept
@@ -133,7 +121,7 @@ record Rules(String name, String cables, String machines) {
                         .replace("NAME", name)
                         .replace("MACHINES", machines)
                         .replace("RESOLVERS", set(resolvers.map(InetAddress::getHostAddress)))
-                        .replace("CLOSED", set(Stream.concat(PRIVATE.stream().map(Subnet::parse), own)))
+                        .replace("CLOSED", set(Stream.concat(Subnet.PRIVATE.stream(), own)))
                         .replace("EACH", each);
     }
 
