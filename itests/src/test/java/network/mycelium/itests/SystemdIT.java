@@ -115,7 +115,7 @@ class SystemdIT {
 
         assertThat(user()).isEqualTo("mycelium");
         assertThat(host.output("mycelium doctor")).contains("Install the package mycelium-containers");
-        host.eventually("mycelium node health | grep 'install the package mycelium-containers'");
+        host.eventually("mycelium node health 2>&1 | grep 'install the package mycelium-containers'");
     }
 
     @Test
