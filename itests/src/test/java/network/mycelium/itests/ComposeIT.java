@@ -137,21 +137,12 @@ class ComposeIT {
     }
 
     @Test
-    void the_options_of_docker_run_publish_a_port_and_seal_the_variables() throws Exception {
+    void the_options_of_docker_run_publish_a_port_and_seal_a_password() throws Exception {
         network.deploy("site", "--image", "nginx", "-p", "8081:80", "-e", "DB_PASSWORD=one", "-e", "A=1");
         network.awaitAnswer(new InetSocketAddress(network.host(0).address(), 8081), "/");
         network.deploy("site", "-e", "A=2");
         awaitOutput("site", "echo $DB_PASSWORD $A", "one 2");
-        assertThat(secrets("site"))
-                .as("the current variables and those of a rollback")
-                .hasSize(2);
-        assertThat(network.nodes
-                        .getFirst()
-                        .send("network", "directives", "--json")
-                        .ok()
-                        .out())
-                .contains("nginx")
-                .doesNotContain("DB_PASSWORD");
+        assertThat(secrets("site")).hasSize(1);
 
         Path front = Files.writeString(
                 temp.resolve("front.yaml"), "{kind: service, name: front, ports: [80], targets: [site]}");

@@ -29,8 +29,7 @@ public final class SecretVariables {
                 && !HARMLESS.matcher(words).matches();
     }
 
-    /// Whether `deploy` hides the value in its output, and warns of it in a command. A wrong guess costs little here,
-    /// so it includes doubtful names,
+    /// Whether `deploy` stores the value as a secret. A wrong guess costs little here, so it includes doubtful names,
     /// and values such as a URL with a password.
     public static boolean deservesSealing(String name, String value) {
         String words = words(name);

@@ -20,7 +20,6 @@ import network.mycelium.containers.provider.compose.model.ComposeLoader;
 import network.mycelium.containers.provider.compose.model.Project;
 import network.mycelium.containers.provider.compose.translate.TranslatedService;
 import network.mycelium.containers.provider.compose.translate.Translator;
-import network.mycelium.containers.provider.compose.translate.VariableSealing;
 import network.mycelium.containers.provider.compose.translate.VolumeNames;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.job.JobFailedException;
@@ -50,12 +49,7 @@ record ProjectCommands(
         List<String> orphans = orphans(a, project, warnings);
         List<Document> documents = check.documents(a, project, services, orphans, warnings);
         if (a.has("--dry-run")) {
-            return warnings.addTo(translation(
-                    project,
-                    documents.stream()
-                            .map(Document::fields)
-                            .map(new VariableSealing(values)::shown)
-                            .toList()));
+            return warnings.addTo(translation(project, documents));
         }
         // First, because a renamed service publishes the ports of its orphan.
         List<String> lines = remove(orphans, values);
@@ -128,14 +122,23 @@ record ProjectCommands(
     }
 
     /// As YAML, with each field on one line.
-    private static Shown translation(Project project, List<Map<String, Object>> documents) {
+    private static Shown translation(Project project, List<Document> documents) {
         var text = new StringBuilder();
-        for (Map<String, Object> document : documents) {
+        for (Document document : documents) {
             text.append("---\n");
-            document.forEach((name, value) ->
-                    text.append(name).append(": ").append(Json.write(value)).append('\n'));
+            document.fields()
+                    .forEach((name, value) -> text.append(name)
+                            .append(": ")
+                            .append(Json.write(value))
+                            .append('\n'));
         }
-        return new Shown(text.toString().strip(), Map.of("project", project.name(), "documents", documents));
+        return new Shown(
+                text.toString().strip(),
+                Map.of(
+                        "project",
+                        project.name(),
+                        "documents",
+                        documents.stream().map(Document::fields).toList()));
     }
 
     Object undeploy(Arguments a, DeployFiles files, PrintStream out) throws Exception {

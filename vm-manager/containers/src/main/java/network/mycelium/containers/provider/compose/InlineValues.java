@@ -54,8 +54,8 @@ public final class InlineValues implements ValueNames {
         this.deployments = deployments;
     }
 
-    @Override
-    public boolean isGenerated(String name) {
+    /// Whether this class named a value.
+    public static boolean isInline(String name) {
         return NAME.matcher(name).matches();
     }
 
@@ -65,7 +65,7 @@ public final class InlineValues implements ValueNames {
         return names.computeIfAbsent(
                 new Value(kind, stem, HexFormat.of().formatHex(content)),
                 value -> stored(kind)
-                        .filter(name -> name.startsWith(stem) && Arrays.equals(content(kind, name), content))
+                        .filter(name -> name.startsWith(stem) && hasContent(kind, name, content))
                         .findFirst()
                         .orElseGet(() -> {
                             String name = stem + HexFormat.of().toHexDigits(random.nextInt());
@@ -74,13 +74,9 @@ public final class InlineValues implements ValueNames {
                         }));
     }
 
-    @Override
-    public byte[] content(Kind kind, String name) {
-        Value value = unsigned.get(name);
+    private boolean hasContent(Kind kind, String name, byte[] content) {
         try {
-            return value == null
-                    ? sealed.read(statement(kind), name)
-                    : HexFormat.of().parseHex(value.content());
+            return Arrays.equals(sealed.read(statement(kind), name), content);
         } catch (IdentityException e) {
             throw new IllegalStateException("Cannot read the stored value %s: %s".formatted(name, e.getMessage()), e);
         }

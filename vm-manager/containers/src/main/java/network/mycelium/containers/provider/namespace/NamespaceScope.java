@@ -81,7 +81,7 @@ public record NamespaceScope(List<String> namespaces) {
         }
     }
 
-    /// An earlier release stored a variable that looked secret as `auto.NAMESPACE.…`.
+    /// `deploy` stores a variable that looks secret as `auto.NAMESPACE.…`.
     private static boolean isOwn(String value, String namespace) {
         return value.replaceFirst("^auto\\.", "").startsWith(namespace + ".");
     }

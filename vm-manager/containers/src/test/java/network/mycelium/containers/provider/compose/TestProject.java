@@ -101,22 +101,8 @@ public final class TestProject implements ProjectFiles, ValueNames {
 
     @Override
     public String name(Kind kind, String purpose, byte[] content) {
-        String text = new String(content, StandardCharsets.UTF_8);
-        String name = purpose;
-        for (int i = 2; !stored.computeIfAbsent(name, _ -> text).equals(text); i++) {
-            name = purpose + "-" + i;
-        }
-        return name;
-    }
-
-    @Override
-    public boolean isGenerated(String name) {
-        return stored.containsKey(name);
-    }
-
-    @Override
-    public byte[] content(Kind kind, String name) {
-        return stored.get(name).getBytes(StandardCharsets.UTF_8);
+        stored.put(purpose, new String(content, StandardCharsets.UTF_8));
+        return purpose;
     }
 
     @Override

@@ -10,12 +10,6 @@ public interface ValueNames {
     /// @param purpose the start of the name: the namespace, a dot, and any text
     String name(Kind kind, String purpose, byte[] content);
 
-    /// Whether [#name] gave this name, now or for an earlier command.
-    boolean isGenerated(String name);
-
-    /// What a name stands for, also before it is stored.
-    byte[] content(Kind kind, String name);
-
     /// Whether an operator has stored a value of this name.
     boolean exists(Kind kind, String name);
 }

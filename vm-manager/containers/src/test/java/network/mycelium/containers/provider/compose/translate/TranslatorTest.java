@@ -178,14 +178,10 @@ class TranslatorTest {
         Document web = project.document("web");
 
         assertThat(web.text()).doesNotContain("hunter");
-        assertThat(web.deployment().program().environment()).isEmpty();
-        assertThat(web.deployment().setup().projections())
-                .extracting(one -> project.stored.get(one.secret()))
-                .containsExactly("""
-                        {"DB_PASSWORD":"hunter2","DB_PASSWORD_FILE":"/run/secrets/key","URL":"postgres://u:hunter2@db"}""");
+        assertThat(web.deployment().program().environment()).containsOnlyKeys("DB_PASSWORD_FILE");
         assertThat(web.deployment().secrets())
                 .extracting(one -> one.file() + one.variable() + "=" + project.stored.get(one.name()))
-                .containsExactly("/run/secrets/key=hunter3");
+                .containsExactly("/run/secrets/key=hunter3", "DB_PASSWORD=hunter2", "URL=postgres://u:hunter2@db");
         assertThat(web.deployment().config())
                 .extracting(one -> one.file() + "=" + project.stored.get(one.name()))
                 .containsExactly("/etc/site.conf=gzip on;", "/init/sql/a.sql=select 1");
