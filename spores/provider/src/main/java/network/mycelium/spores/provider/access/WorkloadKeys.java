@@ -100,10 +100,10 @@ public record WorkloadKeys(String caller, Map<String, Standing> standings) {
         // A node that the placement has just dropped must still save its last writes, and hand its volume over.
         boolean isPermitted = standing == Standing.SELECTED
                 || switch (kind) {
-                    case JOB -> standing == Standing.UNDEPLOYED;
                     case NETWORK_VOLUME -> isQueued(store, session, Kind.VOLUME_LOCK.prefix + name);
                     case VOLUME_LOCK -> write instanceof Delete;
-                    case REPLICATED_VOLUME -> standing == Standing.UNDEPLOYED || isNamedIn(store, kind.prefix + name);
+                    case JOB, REPLICATED_VOLUME ->
+                        standing == Standing.UNDEPLOYED || isNamedIn(store, kind.prefix + name);
                     // An entry is signed, and a restore checks its signer.
                     case SNAPSHOT -> true;
                     case KUBERNETES, CONTROLLER_LOCK -> false;
@@ -139,7 +139,7 @@ public record WorkloadKeys(String caller, Map<String, Standing> standings) {
                 .anyMatch(place -> place.session() == session && election.isQueued(place));
     }
 
-    /// The record of a replicated volume has the peer ids of its copies as text.
+    /// A record has the peer ids of a volume's copies, or of a job's attempts, as text.
     private boolean isNamedIn(Store store, String key) {
         return store.get(Range.of(key), 1).stream()
                 .anyMatch(stored -> new String(stored.value(), ISO_8859_1).contains('"' + caller + '"'));

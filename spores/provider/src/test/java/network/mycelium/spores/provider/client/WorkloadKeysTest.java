@@ -107,9 +107,13 @@ class WorkloadKeysTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ash, true", "ashes, false"})
-    void a_copy_of_a_replicated_volume_hands_it_over_after_the_placement_has_dropped_it(String copy, boolean may) {
-        String key = "containers/replicated/db.shop_data";
+    @CsvSource({
+        "containers/replicated/db.shop_data, ash, true",
+        "containers/replicated/db.shop_data, ashes, false",
+        "containers/jobs/db.shop/1a, ash, true",
+        "containers/jobs/db.shop/1a, ashes, false"
+    })
+    void a_node_that_a_record_names_writes_it_after_the_placement_has_dropped_it(String key, String copy, boolean may) {
         apply(Transaction.of(Put.text(key, "{\"members\":[\"%s\"]}".formatted(copy))));
 
         assertThat(permits(Access.STANDARD, Standing.EXCLUDED, act("put", key))).isEqualTo(may);
