@@ -72,7 +72,8 @@ public final class VolumeEntry implements AutoCloseable {
 
     /// Names this very entry until it is closed, also for child processes.
     public Path path() {
-        return Path.of("/proc/%d/fd/%d".formatted(ProcessHandle.current().pid(), handle.descriptor()));
+        return Path.of("/proc/%d/fd/%d"
+                .formatted(ProcessHandle.current().pid(), handle.descriptor().number()));
     }
 
     @Override
