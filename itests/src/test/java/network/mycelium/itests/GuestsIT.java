@@ -30,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("jobs")
 class GuestsIT {
+    private static final String SECRET = "the operator's own words";
+
     private enum Role {
         STANDARD("--access standard"),
         GUEST("--guest");
@@ -68,10 +70,13 @@ class GuestsIT {
         }
         for (NodeProcess node :
                 Stream.concat(Stream.of(founder), nodes.values().stream()).toList()) {
-            for (String component : List.of("spores", "ipfs", "market", "jobs")) {
+            for (String component : List.of("spores", "containers", "ipfs", "market", "jobs")) {
                 node.send("component", "load", component).ok();
             }
         }
+        String secret = Files.writeString(temp.resolve("secret"), SECRET).toString();
+        founder.send("container", "config", "set", "sealed", "--file", secret, "--min-access", "restricted")
+                .ok();
         module = temp.resolve("count.wasm").toString();
         founder.send("wasm", "sample", module, "--yes").ok();
         founder.send("market", "share", "--cpus", "1", "--memory", "512").ok();
@@ -97,6 +102,12 @@ class GuestsIT {
         Set<Role> all = EnumSet.allOf(Role.class);
         Set<Role> trusted = EnumSet.of(Role.STANDARD);
         return List.of(
+                new Act(
+                        "read a value that is sealed for restricted access",
+                        trusted,
+                        (_, node) -> node.send("container", "config", "get", "sealed")
+                                .out()
+                                .contains(SECRET)),
                 new Act(
                         "vote",
                         trusted,
