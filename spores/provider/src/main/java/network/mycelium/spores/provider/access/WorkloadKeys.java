@@ -20,7 +20,8 @@ import network.mycelium.spores.core.store.SystemKeys;
 /// What a node without full access may write to the records of workloads. The leader enforces it, whether or not it
 /// runs the components that own these keys.
 ///
-/// Only an operator deletes a record of a deployed workload, so a missing record is never a member's doing.
+/// Only an operator deletes the record of a job or a volume. A node that may write a job's record may also have it
+/// expire.
 ///
 /// @param caller its peer id
 /// @param standings of the caller, for the [#instances] of its transactions
