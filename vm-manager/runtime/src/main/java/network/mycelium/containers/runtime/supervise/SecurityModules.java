@@ -49,6 +49,7 @@ public final class SecurityModules {
                 fail(String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
                 return Optional.empty();
             }
+            LOG.log(Level.WARNING, "The AppArmor profile was not loaded: {0}", e.getMessage());
         }
         failure = "";
         return Optional.of(PROFILE);
