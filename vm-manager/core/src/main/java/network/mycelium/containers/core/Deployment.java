@@ -121,6 +121,12 @@ public record Deployment(
         return namespace.equals(DEFAULT_NAMESPACE) ? name : name + "." + namespace;
     }
 
+    /// @param instance a result of [#instance(String, String)]
+    public static String namespaceOf(String instance) {
+        String[] parts = instance.split("\\.", 2);
+        return parts.length == 1 ? DEFAULT_NAMESPACE : parts[1];
+    }
+
     /// What a container of it is made of. While this is equal, a change of the deployment leaves its containers alone.
     public List<Object> container() {
         List<Object> parts = List.of(

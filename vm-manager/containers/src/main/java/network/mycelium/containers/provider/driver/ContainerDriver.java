@@ -20,6 +20,7 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
 import network.mycelium.containers.images.Image;
+import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.images.model.Platform;
@@ -197,8 +198,9 @@ public final class ContainerDriver implements RuntimeDriver {
 
     private Image image(Deployment deployment, String name) throws IOException, UnfitException {
         var reference = network.mycelium.containers.images.model.Reference.parse(name);
-        ArchitectureCheck.require(deployment, reference, engine.images(deployment.namespace()));
-        return engine.images(deployment.namespace()).find(reference, Platform.here());
+        Images images = engine.images(deployment.namespace());
+        ArchitectureCheck.require(deployment, reference, images);
+        return images.find(reference, Platform.here());
     }
 
     private AttachedVolumes attach(Deployment deployment, TaskContext context) throws Exception {

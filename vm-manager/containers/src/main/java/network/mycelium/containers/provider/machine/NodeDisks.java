@@ -95,8 +95,7 @@ public final class NodeDisks {
     Unpacked unpack(String deployment, String image) throws IOException {
         try {
             var reference = network.mycelium.containers.images.model.Reference.parse(image);
-            String[] parts = deployment.split("\\.", 2);
-            Images images = engine.images(parts.length == 2 ? parts[1] : Deployment.DEFAULT_NAMESPACE);
+            Images images = engine.images(Deployment.namespaceOf(deployment));
             return images.unpack(images.find(reference, Platform.here()));
         } catch (ImageFault e) {
             throw new IOException(e.getMessage(), e);

@@ -38,8 +38,7 @@ public record NamespaceScope(List<String> namespaces) {
 
     /// @param name `NAME` or `NAME.NAMESPACE`, optionally followed by `/REPLICA` and `+SIDECAR`
     public boolean includesDeployment(String name) {
-        String[] parts = name.split("[/+]", 2)[0].split("\\.", 2);
-        return includes(parts.length == 1 ? Deployment.DEFAULT_NAMESPACE : parts[1]);
+        return includes(Deployment.namespaceOf(name.split("[/+]", 2)[0]));
     }
 
     /// @throws IllegalArgumentException unless it [includes][#includesDeployment] the deployment
