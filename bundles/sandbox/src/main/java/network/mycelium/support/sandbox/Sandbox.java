@@ -1,5 +1,6 @@
 package network.mycelium.support.sandbox;
 
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -18,6 +19,8 @@ public final class Sandbox implements AutoCloseable {
 
     private final Set<WorkerCgroup> cgroups = ConcurrentHashMap.newKeySet();
     private Status status = new Status(List.of(), List.of());
+    /// The parent of the shared workers' cgroups. Null until it is needed.
+    private WorkerCgroup shared;
 
     /// The sandbox of the latest worker. Both lists are empty until one has started.
     ///
@@ -60,6 +63,28 @@ public final class Sandbox implements AutoCloseable {
         return status;
     }
 
+    /// Limits what all workers with [shared][SandboxedJvm.Limits#shared] limits use together.
+    ///
+    /// @return whether both limits apply
+    public boolean limitShared(long milliCpus, long memoryBytes) throws IOException {
+        WorkerCgroup group = shared();
+        group.limitMemory(memoryBytes);
+        group.limitCpu(milliCpus);
+        return group.missing().isEmpty();
+    }
+
+    /// Whether the kernel refused to lower the shared limit to this amount, because the workers use more.
+    public boolean sharedExceeds(long memoryBytes) throws IOException {
+        return shared().allowsMoreThan(memoryBytes);
+    }
+
+    synchronized WorkerCgroup shared() throws IOException {
+        if (shared == null) {
+            shared = new WorkerCgroup(CgroupTrees.ofThisProcess());
+        }
+        return shared;
+    }
+
     /// Logs what is missing when that changes.
     synchronized void report(Map<Protection, String> reasons) {
         List<String> applied = new ArrayList<>();
@@ -96,7 +121,10 @@ public final class Sandbox implements AutoCloseable {
 
     /// Removes the remaining cgroups. The caller has closed the processes.
     @Override
-    public void close() {
+    public synchronized void close() {
         cgroups.forEach(WorkerCgroup::remove);
+        if (shared != null) {
+            shared.remove();
+        }
     }
 }

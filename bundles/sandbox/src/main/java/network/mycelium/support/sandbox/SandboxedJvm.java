@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.support.process.ChildJvm;
 
@@ -18,7 +19,13 @@ public class SandboxedJvm extends ChildJvm {
 
     /// @param memoryBytes for the whole process, with its heap
     /// @param milliCpus thousandths of a CPU
-    public record Limits(long heapBytes, long memoryBytes, long milliCpus) {}
+    /// @param shared whether [Sandbox#limitShared] applies too
+    public record Limits(long heapBytes, long memoryBytes, long milliCpus, boolean shared) {
+        /// Limits that the process shares with no other.
+        public Limits(long heapBytes, long memoryBytes, long milliCpus) {
+            this(heapBytes, memoryBytes, milliCpus, false);
+        }
+    }
 
     /// Starts the process. The first call begins with [#awaitConfinement].
     ///
@@ -28,6 +35,7 @@ public class SandboxedJvm extends ChildJvm {
     public SandboxedJvm(Sandbox sandbox, Limits limits, List<String> arguments, Map<String, String> environment)
             throws IOException {
         CgroupTrees trees = CgroupTrees.ofThisProcess();
+        Optional<WorkerCgroup> group = limits.shared() ? Optional.of(sandbox.shared()) : Optional.empty();
         super(
                 sandbox.name,
                 limits.heapBytes(),
@@ -35,15 +43,18 @@ public class SandboxedJvm extends ChildJvm {
                 environment);
         this.sandbox = sandbox;
         this.limits = limits;
-        cgroup = new WorkerCgroup(trees, pid());
+        cgroup = new WorkerCgroup(trees, pid(), group);
         sandbox.track(cgroup, pid());
     }
 
     /// Limits the process, and reads what [Confinement#enter] wrote. The CPU limit starts only then, so that a small
-    /// one does not delay the start.
+    /// one does not delay the start, unless the capacity is shared.
     public final void awaitConfinement(DataInputStream in) throws IOException {
         cgroup.limitMemory(limits.memoryBytes());
         cgroup.limitThreads();
+        if (limits.shared()) {
+            cgroup.limitCpu(limits.milliCpus());
+        }
         String user = in.readUTF();
         String filter = in.readUTF();
         cgroup.limitCpu(limits.milliCpus());
@@ -60,5 +71,11 @@ public class SandboxedJvm extends ChildJvm {
     /// After a failed call: whether the kernel killed the process at its memory limit.
     public final boolean exceededMemory() {
         return cgroup.exceededMemory();
+    }
+
+    /// After a failed call: whether the kernel killed the process for lack of memory, and its own limit was not
+    /// reached.
+    public final boolean exceededSharedMemory() {
+        return limits.shared() && cgroup.killedForMemory() && !cgroup.exceededMemory();
     }
 }

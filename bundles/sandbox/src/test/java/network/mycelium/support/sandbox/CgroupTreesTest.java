@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,13 +41,11 @@ class CgroupTreesTest {
         assertThat(service.resolve("node/cgroup.procs")).hasContent("77");
         assertThat(service.resolve("cgroup.subtree_control")).hasContent("+memory");
 
-        var worker = new WorkerCgroup(unified("/system.slice/mycelium.service/node", service), 78);
+        var worker = new WorkerCgroup(unified("/system.slice/mycelium.service/node", service), 78, Optional.empty());
         worker.limitMemory(1 << 20);
         worker.limitCpu(250);
         assertThat(worker.missing()).isEmpty();
-        Path created = service.toFile()
-                .listFiles((_, name) -> name.startsWith("mycelium-worker-"))[0]
-                .toPath();
+        Path created = onlyWorkerIn(service);
         assertThat(created.resolve("cgroup.procs")).hasContent("78");
         assertThat(created.resolve("memory.max")).hasContent("1048576");
         assertThat(created.resolve("cpu.max")).hasContent("25000 100000");
@@ -54,6 +53,31 @@ class CgroupTreesTest {
         assertThat(worker.exceededMemory()).as("the host ran out of memory").isFalse();
         Files.writeString(created.resolve("memory.events"), "max 9\noom 1\noom_kill 1\n");
         assertThat(worker.exceededMemory()).isTrue();
+    }
+
+    @Test
+    void a_group_has_no_process_and_passes_its_controllers_to_its_workers() throws IOException {
+        group("", "cpu memory pids");
+        CgroupTrees trees = unified("/", top);
+        var group = new WorkerCgroup(trees);
+        group.limitMemory(2 << 20);
+        var worker = new WorkerCgroup(trees, 78, Optional.of(group));
+        worker.limitMemory(3 << 20);
+
+        Path outer = onlyWorkerIn(top);
+        assertThat(outer.resolve("cgroup.procs")).doesNotExist();
+        assertThat(outer.resolve("cgroup.subtree_control")).hasContent("+memory");
+        assertThat(outer.resolve("memory.max")).hasContent("2097152");
+        assertThat(onlyWorkerIn(outer).resolve("cgroup.procs")).hasContent("78");
+        Files.writeString(onlyWorkerIn(outer).resolve("memory.events"), "max 0\noom 0\noom_kill 1\n");
+        assertThat(worker.killedForMemory()).isTrue();
+        assertThat(worker.exceededMemory()).isFalse();
+    }
+
+    private static Path onlyWorkerIn(Path parent) {
+        var found = parent.toFile().listFiles((_, name) -> name.startsWith("mycelium-worker-"));
+        assertThat(found).hasSize(1);
+        return found[0].toPath();
     }
 
     @Test

@@ -3,6 +3,7 @@ package network.mycelium.capsules.runner;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// Runs one kind of program in isolation. A bundle registers it as a service with the property [#KIND]. The caller
@@ -43,4 +44,17 @@ public interface JobRunner {
     /// @throws InterruptedException if the thread was interrupted; the program has then been stopped
     RunResult run(RunRequest request, OutputStream standardOutput, OutputStream standardError)
             throws ProgramException, IOException, InterruptedException;
+
+    /// Runs a program for another member. A runner whose processes take more than a request's limits overrides this,
+    /// and keeps all processes of such runs together within the shared capacity.
+    ///
+    /// @param shared its present value; the runner may read it for as long as it has such a process
+    default RunResult runShared(
+            RunRequest request,
+            Supplier<SharedCapacity> shared,
+            OutputStream standardOutput,
+            OutputStream standardError)
+            throws ProgramException, IOException, InterruptedException {
+        return run(request, standardOutput, standardError);
+    }
 }

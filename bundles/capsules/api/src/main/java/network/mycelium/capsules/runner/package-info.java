@@ -1,6 +1,6 @@
 /// The services that run each kind of program.
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 package network.mycelium.capsules.runner;
 
 import org.osgi.annotation.bundle.Export;

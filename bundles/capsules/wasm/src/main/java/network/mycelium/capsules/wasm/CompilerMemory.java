@@ -3,6 +3,7 @@ package network.mycelium.capsules.wasm;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resource;
@@ -20,6 +21,7 @@ final class CompilerMemory implements AutoCloseable {
 
     private final long bytes;
     private final long wanted;
+    private final Optional<SharedCapacity> shared;
     private final Optional<Reservation> reservation;
 
     /// The module may compile on a node with more free memory. This node is not faulty.
@@ -34,12 +36,15 @@ final class CompilerMemory implements AutoCloseable {
     }
 
     /// @param jobBytes the job's memory limit, which the caller has reserved
+    /// @param shared the most that the compiler gets, for another member's job
     /// @throws ShortageException if the compiler could not even hold the module
-    CompilerMemory(Resources resources, long moduleBytes, long jobBytes) throws ShortageException {
+    CompilerMemory(Resources resources, long moduleBytes, long jobBytes, Optional<SharedCapacity> shared)
+            throws ShortageException {
+        this.shared = shared;
         wanted = WorkerPool.OVERHEAD_BYTES + Math.min((256L << 20) + 400 * moduleBytes, MAX_HEAP_BYTES);
-        long own = Math.min(jobBytes, wanted);
-        long more =
-                Math.min(wanted - own, resources.usage().get(Resource.MEMORY).free());
+        long most = Math.min(wanted, shared.map(SharedCapacity::memoryBytes).orElse(wanted));
+        long own = Math.min(jobBytes, most);
+        long more = Math.min(most - own, resources.usage().get(Resource.MEMORY).free());
         reservation = more > 0 ? reserve(resources, more) : Optional.empty();
         bytes = own + (reservation.isPresent() ? more : 0);
         if (bytes < WorkerPool.OVERHEAD_BYTES + MIN_HEAP_BYTES + 4 * moduleBytes) {
@@ -58,7 +63,11 @@ final class CompilerMemory implements AutoCloseable {
     }
 
     Limits limits() {
-        return new Limits(bytes - WorkerPool.OVERHEAD_BYTES, bytes, MILLI_CPUS);
+        return new Limits(
+                bytes - WorkerPool.OVERHEAD_BYTES,
+                bytes,
+                Math.min(MILLI_CPUS, shared.map(SharedCapacity::milliCpus).orElse(MILLI_CPUS)),
+                shared.isPresent());
     }
 
     /// Whether every node would give the compiler as much or less.

@@ -17,11 +17,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import network.mycelium.capsules.runner.ProgramException;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.capsules.wasm.rewrite.InvalidModuleException;
 import network.mycelium.capsules.wasm.rewrite.ModuleRewriter;
 import network.mycelium.capsules.wasm.wire.Frames;
@@ -100,7 +102,9 @@ final class ModuleCache implements AutoCloseable {
     /// The compiled form of a module. Concurrent calls for one module compile it once.
     ///
     /// @param jobBytes the memory limit of the job that waits for it
-    Path compiled(Path module, long jobBytes) throws IOException, ProgramException, InterruptedException {
+    /// @param shared the most that the compiler gets, for another member's job
+    Path compiled(Path module, long jobBytes, Optional<SharedCapacity> shared)
+            throws IOException, ProgramException, InterruptedException {
         String hash = Sha256.of(module);
         Path file = directory.resolve(hash + "-" + engine.version() + SUFFIX);
         if (touch(file)) {
@@ -115,7 +119,7 @@ final class ModuleCache implements AutoCloseable {
         }
         try {
             if (!touch(file)) {
-                try (var memory = new CompilerMemory(resources, size(module), jobBytes)) {
+                try (var memory = new CompilerMemory(resources, size(module), jobBytes, shared)) {
                     compile(module, hash, file, memory);
                 }
                 evict(file);
@@ -159,7 +163,7 @@ final class ModuleCache implements AutoCloseable {
             }
             compilations.record(Duration.ofNanos(System.nanoTime() - start));
         } catch (IOException e) {
-            throw compiler.exceededMemory() ? memory.shortage() : e;
+            throw compiler.exceededMemory() || compiler.exceededSharedMemory() ? memory.shortage() : e;
         } catch (TimeoutException e) {
             throw new IOException("Compiling the module took over 25 minutes. Run the program with --image.", e);
         } finally {

@@ -9,11 +9,13 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import network.mycelium.capsules.runner.JobRunner;
 import network.mycelium.capsules.runner.Program;
 import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.BackupMarks;
 import network.mycelium.node.command.Access;
@@ -51,6 +53,7 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
     private final Sandbox sandbox = new Sandbox("Wasm");
     private final ModuleCache cache;
     private final WorkerPool pool;
+    private final SharedWorkers shared;
     private final WasmRunner runner;
 
     /// Starts no process until the first run.
@@ -69,7 +72,8 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
         cache = new ModuleCache(directory.resolve("modules"), engine, sandbox, resources, disk, metrics);
         BackupMarks.cache(directory);
         pool = new WorkerPool(engine, sandbox, resources, clock);
-        runner = new WasmRunner(cache, pool, metrics);
+        shared = new SharedWorkers(sandbox, pool);
+        runner = new WasmRunner(cache, pool, shared, metrics);
         metrics.gauge(
                 "mycelium_wasm_busy_workers",
                 "Workers that run a program",
@@ -93,6 +97,7 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
 
     @Deactivate
     void close() {
+        shared.close();
         pool.close();
         cache.close();
         sandbox.close();
@@ -117,6 +122,13 @@ public final class WasmComponent implements JobRunner, CommandGroup, HealthCheck
     public RunResult run(RunRequest request, OutputStream standardOutput, OutputStream standardError)
             throws ProgramException, IOException, InterruptedException {
         return runner.run(request, standardOutput, standardError);
+    }
+
+    @Override
+    public RunResult runShared(
+            RunRequest request, Supplier<SharedCapacity> terms, OutputStream standardOutput, OutputStream standardError)
+            throws ProgramException, IOException, InterruptedException {
+        return runner.runShared(request, terms, standardOutput, standardError);
     }
 
     @Override

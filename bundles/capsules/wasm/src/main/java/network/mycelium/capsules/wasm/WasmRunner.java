@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.capsules.runner.JobRunner;
 import network.mycelium.capsules.runner.Program;
@@ -17,6 +18,7 @@ import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.capsules.wasm.wire.Ending;
 import network.mycelium.capsules.wasm.wire.Frames;
 import network.mycelium.capsules.wasm.wire.Task;
@@ -33,12 +35,14 @@ final class WasmRunner implements JobRunner {
 
     private final ModuleCache cache;
     private final WorkerPool pool;
+    private final SharedWorkers shared;
     private final Labelled<Counter> runs;
     private final Counter starts;
     private final Counter fuel;
     private volatile Optional<String> startFailure = Optional.empty();
 
-    WasmRunner(ModuleCache cache, WorkerPool pool, Metrics metrics) {
+    WasmRunner(ModuleCache cache, WorkerPool pool, SharedWorkers shared, Metrics metrics) {
+        this.shared = shared;
         this.cache = cache;
         this.pool = pool;
         runs = metrics.counter("mycelium_wasm_runs_total", "Runs, by how they ended", "end");
@@ -77,9 +81,25 @@ final class WasmRunner implements JobRunner {
     @Override
     public RunResult run(RunRequest request, OutputStream standardOutput, OutputStream standardError)
             throws ProgramException, IOException, InterruptedException {
+        return run(request, Optional.empty(), standardOutput, standardError);
+    }
+
+    @Override
+    public RunResult runShared(
+            RunRequest request, Supplier<SharedCapacity> terms, OutputStream standardOutput, OutputStream standardError)
+            throws ProgramException, IOException, InterruptedException {
+        return run(request, Optional.of(terms), standardOutput, standardError);
+    }
+
+    private RunResult run(
+            RunRequest request,
+            Optional<Supplier<SharedCapacity>> terms,
+            OutputStream standardOutput,
+            OutputStream standardError)
+            throws ProgramException, IOException, InterruptedException {
         String end = "failed";
         try {
-            RunResult result = execute(request, standardOutput, standardError);
+            RunResult result = execute(request, terms, standardOutput, standardError);
             end = result.limit()
                     .map(limit -> limit.name().toLowerCase(Locale.ROOT))
                     .orElse(result.reason().isEmpty() ? "exit" : "trap");
@@ -96,7 +116,11 @@ final class WasmRunner implements JobRunner {
         }
     }
 
-    private RunResult execute(RunRequest request, OutputStream standardOutput, OutputStream standardError)
+    private RunResult execute(
+            RunRequest request,
+            Optional<Supplier<SharedCapacity>> terms,
+            OutputStream standardOutput,
+            OutputStream standardError)
             throws ProgramException, IOException, InterruptedException {
         RunLimits limits = request.limits();
         Task task = task(request);
@@ -104,7 +128,7 @@ final class WasmRunner implements JobRunner {
         if (!files.inputsFit()) {
             return Results.inputsTooLarge(limits);
         }
-        ChildProcess worker = worker(request);
+        ChildProcess worker = worker(request, terms);
         boolean reusable = false;
         long start = System.nanoTime();
         try {
@@ -123,7 +147,7 @@ final class WasmRunner implements JobRunner {
             if (worker.exceededMemory()) {
                 return Results.outOfMemory(limits, since(start));
             }
-            throw e;
+            throw worker.exceededSharedMemory() ? shared.exhausted() : e;
         } finally {
             if (reusable) {
                 pool.release(worker);
@@ -182,11 +206,13 @@ final class WasmRunner implements JobRunner {
         return Ending.read(in);
     }
 
-    private ChildProcess worker(RunRequest request) throws ProgramException, IOException, InterruptedException {
+    private ChildProcess worker(RunRequest request, Optional<Supplier<SharedCapacity>> terms)
+            throws ProgramException, IOException, InterruptedException {
         var key = new WorkerPool.Key(
                 request.reuseKey(),
                 request.limits().memoryBytes(),
-                request.limits().milliCpus());
+                request.limits().milliCpus(),
+                terms.isPresent());
         Optional<ChildProcess> warm = pool.takeIdle(key);
         if (warm.isPresent()) {
             return warm.get();
@@ -194,7 +220,13 @@ final class WasmRunner implements JobRunner {
         Path module = file(request.program());
         long size = ModuleCache.size(module);
         try {
-            ChildProcess worker = startWorker(key, module, size);
+            ChildProcess worker = terms.isEmpty()
+                    ? startWorker(key, module, size, Optional.empty())
+                    : shared.start(
+                            key,
+                            terms.get(),
+                            bytes -> startWorker(
+                                    key, module, size, Optional.of(new SharedCapacity(key.milliCpus(), bytes))));
             startFailure = Optional.empty();
             return worker;
         } catch (CompilerMemory.ShortageException e) {
@@ -206,9 +238,9 @@ final class WasmRunner implements JobRunner {
     }
 
     /// The compiled module may be damaged or evicted, so a second attempt compiles it again.
-    private ChildProcess startWorker(WorkerPool.Key key, Path module, long size)
+    private ChildProcess startWorker(WorkerPool.Key key, Path module, long size, Optional<SharedCapacity> most)
             throws ProgramException, IOException, InterruptedException {
-        Path compiled = cache.compiled(module, key.memoryBytes());
+        Path compiled = cache.compiled(module, key.memoryBytes(), most);
         try {
             return awaitReady(pool.start(key, compiled, size));
         } catch (IOException first) {
@@ -216,7 +248,7 @@ final class WasmRunner implements JobRunner {
                 throw first;
             }
             Files.deleteIfExists(compiled);
-            return awaitReady(pool.start(key, cache.compiled(module, key.memoryBytes()), size));
+            return awaitReady(pool.start(key, cache.compiled(module, key.memoryBytes(), most), size));
         }
     }
 

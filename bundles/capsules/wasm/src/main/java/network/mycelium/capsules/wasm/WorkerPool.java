@@ -28,7 +28,9 @@ final class WorkerPool extends ProcessPool<ChildProcess> {
     private final Resources resources;
 
     /// What runs share with their worker. The limits decide its heap and its cgroup.
-    record Key(String reuseKey, long memoryBytes, long milliCpus) {}
+    ///
+    /// @param shared whether it is one of the [SharedWorkers]
+    record Key(String reuseKey, long memoryBytes, long milliCpus, boolean shared) {}
 
     WorkerPool(Engine engine, Sandbox sandbox, Resources resources, LoopClock clock) {
         super("wasm", clock);
@@ -45,7 +47,7 @@ final class WorkerPool extends ProcessPool<ChildProcess> {
         long files = Math.min(key.memoryBytes(), MAX_HEAP_BYTES);
         long heapBytes = files + files / 8 + (128L << 20) + 100 * moduleBytes;
         // Linear memory is outside the heap, but shares the job's limit with the files.
-        var limits = new Limits(heapBytes, heapBytes + NATIVE_BYTES, key.milliCpus());
+        var limits = new Limits(heapBytes, heapBytes + NATIVE_BYTES, key.milliCpus(), key.shared());
         ChildProcess process = ChildProcess.worker(sandbox, engine.classPath(), limits, compiled);
         return add(key, process, reserve(process));
     }

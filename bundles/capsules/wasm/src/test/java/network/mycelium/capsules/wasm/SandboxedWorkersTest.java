@@ -4,12 +4,18 @@ import static network.mycelium.capsules.runner.RunLimits.DEFAULT;
 import static network.mycelium.capsules.wasm.Modules.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.node.TestCommands;
+import network.mycelium.support.sandbox.SandboxedJvm.Limits;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -55,7 +61,7 @@ class SandboxedWorkersTest {
     void a_compiler_is_limited_to_the_memory_of_its_job_and_its_reservation(
             long job, long free, long reserved, long limit) throws IOException {
         node.freeBytes = free << 20;
-        try (var memory = new CompilerMemory(node, 1 << 20, job << 20)) {
+        try (var memory = new CompilerMemory(node, 1 << 20, job << 20, Optional.empty())) {
             assertThat(node.compilerBytes).hasValue(reserved << 20);
             assertThat(memory.limits().memoryBytes()).isEqualTo(limit << 20);
         }
@@ -84,5 +90,38 @@ class SandboxedWorkersTest {
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("more than the 136 MiB");
         assertThat(node.component.look().problems()).isEmpty();
+    }
+
+    @Test
+    void a_compiler_for_another_member_stays_within_what_is_shared() throws IOException {
+        var shared = Optional.of(new SharedCapacity(100, 300 << 20));
+        try (var memory = new CompilerMemory(node, 1 << 20, 256 << 20, shared)) {
+            assertThat(memory.limits()).isEqualTo(new Limits(204 << 20, 300 << 20, 100, true));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void the_workers_of_other_members_together_stay_within_what_the_owner_shares() throws Exception {
+        assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+        byte[] large = command(
+                "(drop (memory.grow (i32.const 3200))) (memory.fill (i32.const 0) (i32.const 1) (i32.const 209715200))");
+        var terms = new AtomicReference<>(new SharedCapacity(1000, 192 << 20));
+        TestNode.Job job = node.job(large).shared(terms::get);
+        assertThatThrownBy(job::run)
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("more than the 192 MiB that this node shares");
+        assertThat(node.job(large).run().result().exitCode())
+                .as("the owner's own job")
+                .isZero();
+
+        terms.set(new SharedCapacity(2000, 512 << 20));
+        assertThat(job.run().result().exitCode()).isZero();
+        assertThat(new TestCommands(node.component).run("wasm", "status").out()).doesNotContain("Not applied");
+        assertThat(node.workers()).hasSize(2);
+
+        terms.set(SharedCapacity.NONE);
+        await().untilAsserted(
+                        () -> assertThat(node.workers()).as("after a pause").hasSize(1));
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,11 +18,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.capsules.runner.Program;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
 import network.mycelium.node.resources.Reservation;
@@ -59,6 +62,7 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
         private RunLimits limits = RunLimits.DEFAULT;
         private String seed = "seed";
         private String submitter = "";
+        private Optional<Supplier<SharedCapacity>> shared = Optional.empty();
 
         private Job(Path module) {
             this.module = module;
@@ -89,6 +93,11 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
             return this;
         }
 
+        Job shared(Supplier<SharedCapacity> terms) {
+            shared = Optional.of(terms);
+            return this;
+        }
+
         RunRequest request() {
             Path output = directory.resolve("out" + runs.incrementAndGet());
             var program = new Program.WasmModule(module);
@@ -100,7 +109,9 @@ final class TestNode implements AutoCloseable, Resources, LoopClock {
             var out = new ByteArrayOutputStream();
             var err = new ByteArrayOutputStream();
             RunRequest request = request();
-            RunResult result = component.run(request, out, err);
+            RunResult result = shared.isPresent()
+                    ? component.runShared(request, shared.get(), out, err)
+                    : component.run(request, out, err);
             return new Finished(
                     result,
                     new Outcome(

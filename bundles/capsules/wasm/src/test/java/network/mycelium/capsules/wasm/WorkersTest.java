@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -212,10 +213,11 @@ class WorkersTest {
             Path module = Files.write(directory.resolve("module.wasm"), MODULE);
             Path old = Files.write(directory.resolve("old.zip"), new byte[1 << 20]);
             cache.setMaxBytes(1 << 20);
-            Path compiled = cache.compiled(module, 1);
+            Path compiled = cache.compiled(module, 1, Optional.empty());
             assertThat(old).doesNotExist();
             Object inode = Files.getAttribute(compiled, "fileKey");
-            assertThat(Files.getAttribute(cache.compiled(module, 1), "fileKey")).isEqualTo(inode);
+            assertThat(Files.getAttribute(cache.compiled(module, 1, Optional.empty()), "fileKey"))
+                    .isEqualTo(inode);
         }
     }
 
