@@ -86,15 +86,21 @@ public final class Scheduler {
         dispatch();
     }
 
-    /// The request for a slot can never be granted.
+    /// The request for a slot can never be granted. Members that no longer share enough are not excluded: as after a
+    /// pause, their owners may share again. The caller therefore updates the [#runners] first.
     public void denied(long id, String reason) {
         slots.find(id).ifPresent(slot -> {
             slots.release(slot);
+            Set<PeerId> unable = new HashSet<>(Set.of(self));
+            if (slot.placement instanceof Placement.Shared(Set<PeerId> members)) {
+                unable = runners.sharing(slot.shape);
+                unable.retainAll(members);
+            }
             for (JobRun job : List.copyOf(line)) {
                 if (job.spec.shape().equals(slot.shape)) {
-                    job.excluded.addAll(
-                            slot.placement instanceof Placement.Shared(Set<PeerId> members) ? members : Set.of(self));
-                    job.lastError = reason;
+                    if (job.excluded.addAll(unable)) {
+                        job.lastError = reason;
+                    }
                     advance(job);
                 }
             }
@@ -112,6 +118,18 @@ public final class Scheduler {
                 queue(attempt.task.job);
             }
         });
+        dispatch();
+    }
+
+    /// A member will not return. Its attempts end, and no job waits for it any longer.
+    ///
+    /// @param reason a sentence
+    public void dismiss(PeerId member, String reason) {
+        slots.releaseIdle(slot -> member.equals(slot.provider));
+        for (JobRun job : jobs.values()) {
+            verification.dismiss(job, member, reason, clock.millis());
+            advance(job);
+        }
         dispatch();
     }
 

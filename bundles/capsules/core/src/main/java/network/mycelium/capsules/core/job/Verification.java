@@ -149,6 +149,29 @@ final class Verification {
         withdraw(attempt, now);
     }
 
+    /// Drops a member's attempts, also those that have a result.
+    void dismiss(JobRun job, PeerId member, String reason, long now) {
+        List<Attempt> own = job.open.stream()
+                .flatMap(task -> task.attempts.stream())
+                .filter(attempt -> attempt.runner.equals(member))
+                .toList();
+        // The market finds another provider for a grant that the user chose.
+        boolean countedOn = job.spec.shape().grant().isEmpty() && (job.expected.contains(member) || !own.isEmpty());
+        if (countedOn) {
+            job.excluded.add(member);
+            job.lastError = "Too few members remain to run it. " + reason;
+        }
+        if (countedOn || !own.isEmpty()) {
+            ports.note(job.spec.id(), reason);
+        }
+        for (Attempt attempt : own) {
+            if (attempt.slot != null) {
+                slots.release(attempt.slot);
+            }
+            withdraw(attempt, now);
+        }
+    }
+
     /// Ends an attempt, and continues its task without it.
     private void withdraw(Attempt attempt, long now) {
         TaskRun task = attempt.task;

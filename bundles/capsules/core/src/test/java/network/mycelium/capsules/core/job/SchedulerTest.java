@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.mycelium.capsules.core.job.SimulatedRunners.Behaviour;
@@ -181,5 +182,43 @@ class SchedulerTest {
             one.finish(one.submit(20, 2));
         }
         assertThat(twin.time.fingerprint()).isEqualTo(network.time.fingerprint());
+    }
+
+    @Test
+    void a_job_waits_for_a_member_that_lowers_its_terms_as_for_one_that_pauses() {
+        var pair = new SimulatedRunners(Seeds.first(), "oak");
+        Cid job = pair.submit(1, 2);
+        pair.member("oak").cpus = 0;
+        pair.time.run(Duration.ofMinutes(1));
+        assertThat(pair.hasEnded(job)).isFalse();
+        assertThat(pair.scheduler.lacksMembers(job)).isTrue();
+
+        pair.member("oak").cpus = 1;
+        assertThat(pair.finish(job).outcome()).contains(TRUE);
+        pair.assertNothingStays();
+    }
+
+    @Test
+    void a_job_fails_if_the_market_refuses_a_member_that_shares_enough() {
+        var pair = new SimulatedRunners(Seeds.first(), "oak");
+        pair.member("oak").neverGrants = true;
+        assertThat(pair.finish(pair.submit(1, 2)).reason()).isEqualTo("No member could ever serve it.");
+    }
+
+    @Test
+    void no_result_of_a_dismissed_member_is_accepted_afterwards() {
+        Seeds.each(50, seed -> {
+            var members = new SimulatedRunners(seed, "oak", "elm");
+            Cid job = members.submit(5, 2);
+            members.time.run(Duration.ofMillis(members.time.random().nextInt(400)));
+            Set<String> before = Set.copyOf(members.ended.get(job).keySet());
+            members.scheduler.dismiss(members.member("oak").id, "It is revoked.");
+            members.finish(job);
+            assertThat(members.ended.get(job).values())
+                    .filteredOn(task -> !before.contains(task.name()))
+                    .allSatisfy(
+                            task -> assertThat(members.names(task.runners())).containsExactly("elm", "self"));
+            members.assertNothingStays();
+        });
     }
 }

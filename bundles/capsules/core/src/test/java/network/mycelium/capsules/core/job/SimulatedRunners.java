@@ -57,6 +57,8 @@ final class SimulatedRunners implements SchedulerPorts {
         long runMillis = 100;
         boolean reachable = true;
         boolean guest;
+        /// For a reason that the scheduler does not see, such as the hours of its offer.
+        boolean neverGrants;
         int runs;
 
         Node(String name) {
@@ -205,6 +207,11 @@ final class SimulatedRunners implements SchedulerPorts {
                     ? peers.stream().map(this::node).toList()
                     : List.of(self);
             long slot = request.getKey();
+            if (able.stream().allMatch(node -> node.cpus < cpus || node.neverGrants)) {
+                scheduler.runners(runners());
+                scheduler.denied(slot, "No member could ever serve it.");
+                return;
+            }
             Optional<Node> provider = able.stream()
                     .filter(node -> node.reachable && used(node) + cpus <= node.cpus)
                     .findFirst();

@@ -155,6 +155,11 @@ final class Admission {
 
     private void checkRunners(SlotShape shape, int verify, int maxGuests) throws JobException {
         Amounts needed = amounts(shape);
+        if (verify == 1 && directory.runners().local().fits(shape)) {
+            return;
+        }
+        // The offers are not read while no job is open.
+        directory.refreshOffers();
         Runners known = directory.runners();
         if (known.usable(known.all(shape, services.self()), maxGuests) >= verify) {
             return;

@@ -48,11 +48,13 @@ final class Dispatcher implements AutoCloseable {
     private final Counter failedAttempts;
     private final Labelled<Counter> reports;
 
-    /// Guarded by this, as are the two maps.
+    /// Guarded by this, as are the maps.
     private final Scheduler scheduler;
 
     private final Map<Cid, Scheduled> jobs = new HashMap<>();
     private final Map<Long, AttemptThread> attempts = new HashMap<>();
+    /// The other members that jobs count on. A revocation removes a member's name from the network.
+    private final Map<PeerId, String> names = new HashMap<>();
 
     /// @param ended receives each task's final state; it does not block
     private record Scheduled(QueuedJob job, JobPlanner.Plan plan, BiConsumer<TaskSpec, TaskStatus> ended) {}
@@ -90,7 +92,7 @@ final class Dispatcher implements AutoCloseable {
                 Guests.permitted(job.body));
         synchronized (this) {
             jobs.put(job.id(), new Scheduled(job, plan, ended));
-            scheduler.runners(runners);
+            use(runners);
             scheduler.add(spec, tasks);
         }
         ticker.wakeAfter(Scheduler.TICK);
@@ -123,11 +125,31 @@ final class Dispatcher implements AutoCloseable {
             return ControlLoop.UNTIL_WOKEN;
         }
         Runners runners = directory.runners();
+        dismissRevoked();
         synchronized (this) {
-            scheduler.runners(runners);
+            use(runners);
             scheduler.tick();
         }
         return Scheduler.TICK;
+    }
+
+    private void use(Runners runners) {
+        runners.shared().keySet().forEach(this::remember);
+        scheduler.runners(runners);
+    }
+
+    private void remember(PeerId runner) {
+        if (!runner.equals(services.self())) {
+            names.computeIfAbsent(runner, services::name);
+        }
+    }
+
+    private synchronized void dismissRevoked() {
+        for (PeerId runner : names.keySet().stream().filter(services::isCutOff).toList()) {
+            String who = services.isRevoked(runner) ? names.get(runner) : "this node";
+            tell(scheduler -> scheduler.dismiss(runner, "The membership of %s is revoked.".formatted(who)));
+            names.remove(runner);
+        }
     }
 
     private synchronized boolean isIdle() {
@@ -241,6 +263,8 @@ final class Dispatcher implements AutoCloseable {
 
         /// The scheduler ignores this for an attempt that it has closed.
         private void fail(FailureKind kind, String reason) {
+            // A revocation shows first as a broken connection.
+            dismissRevoked();
             tell(scheduler -> {
                 if (attempts.containsKey(assignment.attempt())) {
                     failedAttempts.add();
@@ -265,6 +289,7 @@ final class Dispatcher implements AutoCloseable {
         public void start(Assignment assignment) {
             var attempt = new AttemptThread(assignment, jobs.get(assignment.job()));
             attempts.put(assignment.attempt(), attempt);
+            remember(assignment.runner());
             attempt.scheduled.job().started(assignment.task().name(), assignment.runner());
             attempt.thread = workers.start("job-attempt", attempt);
         }
@@ -309,7 +334,7 @@ final class Dispatcher implements AutoCloseable {
 
         @Override
         public String name(PeerId member) {
-            return services.name(member);
+            return services.isRevoked(member) && names.containsKey(member) ? names.get(member) : services.name(member);
         }
 
         @Override
@@ -319,11 +344,17 @@ final class Dispatcher implements AutoCloseable {
 
         @Override
         public void denied(long slot, String reason) {
-            tell(scheduler -> scheduler.denied(slot, reason));
+            directory.readOffers();
+            Runners runners = directory.runners();
+            tell(scheduler -> {
+                use(runners);
+                scheduler.denied(slot, reason);
+            });
         }
 
         @Override
         public void revoked(long slot) {
+            dismissRevoked();
             tell(scheduler -> scheduler.revoked(slot));
         }
     }

@@ -230,7 +230,7 @@ final class JobServer implements AutoCloseable {
         }
     }
 
-    /// Stops the tasks of submitters that have been unreachable for longer than these tasks had run.
+    /// Stops the tasks of submitters that are revoked, or have been unreachable for longer than these tasks had run.
     ///
     /// @return whether a task is left
     boolean sweep() {
@@ -238,7 +238,7 @@ final class JobServer implements AutoCloseable {
         tasks.forEach((key, link) -> {
             Presence.State state =
                     presence.map(known -> known.state(key.submitter())).orElse(Presence.State.ALIVE);
-            if (link.isAbandoned(state.compareTo(Presence.State.RELEASED) < 0)) {
+            if (services.isCutOff(key.submitter()) || link.isAbandoned(state.compareTo(Presence.State.RELEASED) < 0)) {
                 link.abort();
             }
         });

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.Lineage;
 import network.mycelium.capsules.runner.JobRunner;
+import network.mycelium.capsules.runner.SharedCapacity;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.Director;
 import network.mycelium.identity.Member;
@@ -84,6 +85,25 @@ record JobServices(
 
     boolean isGuest(PeerId peer) {
         return identity.isGuest(peer);
+    }
+
+    /// Whether a revocation separates this node from another member. A revoked member's later keys belong to nobody.
+    boolean isCutOff(PeerId peer) {
+        return isRevoked(peer) || isRevoked(self());
+    }
+
+    boolean isRevoked(PeerId peer) {
+        return identity.member(peer).map(Member::revoked).orElse(true);
+    }
+
+    /// What the owner shares in the market now.
+    SharedCapacity shared() {
+        return current.market()
+                .flatMap(market -> market.status().offer())
+                .filter(offer -> offer.unavailable().isEmpty())
+                .map(offer -> offer.terms().amounts())
+                .map(amounts -> new SharedCapacity(amounts.milliCpus(), amounts.memoryBytes()))
+                .orElse(SharedCapacity.NONE);
     }
 
     boolean hasAccess(PeerId peer, Access least) {

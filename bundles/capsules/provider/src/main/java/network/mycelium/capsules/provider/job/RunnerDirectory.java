@@ -3,6 +3,7 @@ package network.mycelium.capsules.provider.job;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,14 +43,14 @@ final class RunnerDirectory {
     private final Set<PeerId> guests = ConcurrentHashMap.newKeySet();
 
     private volatile long scoresReadAt = System.nanoTime();
-    private volatile Offers offers = new Offers(Map.of(), System.nanoTime() - FRESH.toNanos());
+    private volatile Offers offers = new Offers(Map.of(), Instant.EPOCH);
 
     /// Cached, because each job would otherwise read the reports of all members twice.
     private volatile Announced announced = new Announced(List.of(), Map.of(), System.nanoTime() - FRESH.toNanos());
 
     private record Announced(List<PeerId> peers, Map<PeerId, String> architectures, long readAt) {}
 
-    private record Offers(Map<PeerId, OfferStatus> byProvider, long readAt) {}
+    private record Offers(Map<PeerId, OfferStatus> byProvider, Instant readAt) {}
 
     /// @param problem why it gets no task; empty if it does
     record Candidate(PeerId peer, Capacity shared, String problem) {}
@@ -122,7 +123,7 @@ final class RunnerDirectory {
 
     /// As [#readOffers], unless that has just been done.
     void refreshOffers() {
-        if (System.nanoTime() - offers.readAt() >= FRESH.toNanos()) {
+        if (Duration.between(offers.readAt(), services.clock().instant()).abs().compareTo(FRESH) >= 0) {
             readOffers();
         }
     }
@@ -140,7 +141,7 @@ final class RunnerDirectory {
             LOG.log(Level.DEBUG, "the offers were not read", e);
             read.putAll(offers.byProvider());
         }
-        offers = new Offers(read, System.nanoTime());
+        offers = new Offers(read, services.clock().instant());
     }
 
     /// This node first. Does not use the network.

@@ -190,18 +190,11 @@ final class TaskExecutor {
                 checkPossession();
                 String seed = order.task().actionId().toString();
                 String reuseKey = order.job().signer() + " " + action.program();
-                result = runner.run(
-                        new RunRequest(
-                                program,
-                                action.arguments(),
-                                action.environment(),
-                                inputs,
-                                output,
-                                limits,
-                                seed,
-                                reuseKey),
-                        out,
-                        error);
+                var request = new RunRequest(
+                        program, action.arguments(), action.environment(), inputs, output, limits, seed, reuseKey);
+                result = order.job().signer().equals(services.self())
+                        ? runner.run(request, out, error)
+                        : runner.runShared(request, services::shared, out, error);
             }
             String failure =
                     result.reason().substring(0, Math.min(result.reason().length(), Outcome.MAX_FAILURE));

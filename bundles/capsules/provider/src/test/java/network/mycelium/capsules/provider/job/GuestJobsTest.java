@@ -10,6 +10,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GuestJobsTest {
     private static final JobSettings NOT_LOCALLY = new JobSettings(false, Access.FULL, 0.3, Duration.ofDays(1), 1000);
@@ -60,5 +62,29 @@ class GuestJobsTest {
 
         guest.deniesBeingGuest = true;
         assertThat(guest.run("--input books --salt other").error()).contains("inputs that it has itself");
+    }
+
+    /// The connection and the grant stay, so only the revocation can end the task.
+    @ParameterizedTest
+    @CsvSource({"friend, friend", "oak, this node"})
+    void a_revocation_stops_a_task_and_the_job_says_so(String revoked, String named) throws Exception {
+        var oak = network.start("oak");
+        var friend = network.guest("friend");
+        String job = oak.detach("--verify 2 pause");
+        await().until(() -> friend.wasm.running.get() == 1);
+        network.certify(revoked, Access.RESTRICTED, true);
+        assertThat(oak.job("wait " + job).error())
+                .contains("Too few members remain to run it. The membership of %s is revoked.".formatted(named));
+        network.awaitNothingRuns();
+    }
+
+    @Test
+    void a_job_is_judged_by_the_present_offers() throws Exception {
+        var oak = network.start("oak");
+        var friend = network.guest("friend");
+        oak.jobs.directory.readOffers();
+        network.market.unshare(friend.id);
+        network.skip(Duration.ofSeconds(4));
+        assertThat(oak.run("--verify 2 --detach").error()).contains("only oak can");
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
@@ -95,6 +96,17 @@ public final class MarketNode {
         } else if (wasFirst || !node.brokers().contains(node.self)) {
             resign();
         }
+    }
+
+    /// Ends the grants between this node and a member whose membership is revoked, in both directions and without a
+    /// grace period. If that is this node, its grants with all other members end.
+    public void revoke(PeerId member) {
+        Predicate<PeerId> affected =
+                other -> !other.equals(node.self) && (other.equals(member) || member.equals(node.self));
+        String reason =
+                member.equals(node.self) ? "This node's membership is revoked." : "The other member is revoked.";
+        provider().grants.endWith(affected, reason);
+        requester.endWith(affected, reason);
     }
 
     /// Handles a message. An invalid one is reported as [Misconduct#INVALID_MESSAGE].

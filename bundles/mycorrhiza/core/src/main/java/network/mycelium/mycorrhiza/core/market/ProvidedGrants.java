@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
@@ -239,6 +240,14 @@ final class ProvidedGrants {
                 reclaim(lease, "The provider no longer runs jobs of the kind " + kind + ".");
             }
         }
+    }
+
+    /// Ends the grants of requesters that will sign no further receipt.
+    void endWith(Predicate<PeerId> requesters, String reason) {
+        leases.values().stream()
+                .filter(lease -> requesters.test(lease.requester))
+                .toList()
+                .forEach(lease -> end(lease, Wire.EndCause.END_CAUSE_RECLAIMED, reason));
     }
 
     private void reclaim(Lease lease, String reason) {

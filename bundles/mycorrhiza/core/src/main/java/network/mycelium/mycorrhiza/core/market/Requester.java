@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
@@ -152,6 +153,14 @@ final class Requester implements HeldGrant.Listener {
         demand.membersChanged();
         signer.retry(node::isMember);
         held().filter(grant -> departed.contains(grant.provider)).forEach(HeldGrant::probe);
+    }
+
+    /// Gives up the grants of these providers. Their requests wait again.
+    void endWith(Predicate<PeerId> providers, String reason) {
+        open.values().stream()
+                .filter(request -> request.grant != null && providers.test(request.grant.provider))
+                .toList()
+                .forEach(request -> requeue(request, request.grant.provenMillis(), reason));
     }
 
     /// Releases all grants. The requests stay in the store.

@@ -11,6 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.Network;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
 import network.mycelium.mycorrhiza.core.market.MarketPorts;
@@ -156,6 +158,16 @@ final class MarketDriver implements AutoCloseable {
                 .map(deadline -> Duration.between(services.clock().instant(), deadline))
                 .map(wait -> wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT)
                 .orElse(ControlLoop.UNTIL_WOKEN);
+    }
+
+    /// Otherwise a retained grant would outlast a revocation, which looks like silence.
+    void endRevokedGrants() {
+        call(MarketNode::grants).stream()
+                .flatMap(grant -> Stream.of(grant.provider(), grant.requester()))
+                .distinct()
+                .filter(peer ->
+                        services.identity().member(peer).map(Member::revoked).orElse(true))
+                .forEach(peer -> change(n -> n.revoke(peer)));
     }
 
     void benchmark() {

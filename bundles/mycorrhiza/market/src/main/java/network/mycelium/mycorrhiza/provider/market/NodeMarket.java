@@ -175,6 +175,7 @@ public final class NodeMarket implements Market {
             driver.change(node -> node.setMembers(order));
         }
         members = current;
+        driver.endRevokedGrants();
         applySettings();
         Optional<OfferTerms> terms = terms();
         if (terms.isEmpty()) {

@@ -78,7 +78,7 @@ final class TestMarkets implements AutoCloseable {
 
     final class Node {
         final PeerId id;
-        final Member member;
+        volatile Member member;
         final NodeServices services;
         final List<Map<Resource, Long>> reserved = new CopyOnWriteArrayList<>();
         volatile NodeMarket market;
@@ -170,6 +170,21 @@ final class TestMarkets implements AutoCloseable {
                             Fakes.doing(_ -> reserved.remove(amounts)),
                             "gpus",
                             _ -> amounts.containsKey(Resource.GPUS) ? List.of("/dev/nvidia0") : List.of()));
+        }
+
+        void revoke() {
+            member = new Member(
+                    id,
+                    member.name(),
+                    member.access(),
+                    List.of(),
+                    Map.of(),
+                    member.issuer(),
+                    Instant.EPOCH,
+                    Instant.MAX,
+                    true,
+                    List.of());
+            refresh();
         }
 
         void start() {
