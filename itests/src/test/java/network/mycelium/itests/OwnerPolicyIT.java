@@ -29,7 +29,7 @@ class OwnerPolicyIT {
             member.terminate();
             Path policy = member.home.resolve("config/owner-policy");
             Files.createDirectories(policy.getParent());
-            Files.writeString(policy, "components = market trust\ncommands = read-only\n");
+            Files.writeString(policy, "components = market trust telemtry\ncommands = read-only\n");
             NodeProcess birch = network.node("birch");
 
             assertThat(TestNetwork.versions(birch))
@@ -76,6 +76,13 @@ class OwnerPolicyIT {
                                     founder.send("network", "outcomes", order).out())
                             .contains("requires full"));
             assertThat(birch.send("component", "load", "ssh").err()).contains("the owner's policy does not list it");
+            assertThat(birch.send("node", "health").err())
+                    .contains("lists telemtry", "Did you mean telemetry?")
+                    .doesNotContain("lists market");
+
+            Files.writeString(policy, "lend = yes\n");
+            assertThat(birch.send("component", "load", "jobs").err()).contains("is unusable");
+            birch.send("component", "load", "nat").ok();
         }
     }
 }

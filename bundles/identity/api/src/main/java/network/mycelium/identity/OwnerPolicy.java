@@ -1,8 +1,10 @@
 package network.mycelium.identity;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
@@ -22,7 +24,7 @@ import network.mycelium.node.text.TextFile;
 /// @param lends whether the node loads what lending capacity requires
 /// @param commands the highest access of remote commands and orders: `RESTRICTED` for none, or `READ_ONLY`. More would
 ///     let the caller replace the file
-/// @param problem why the file is invalid, in which case the policy permits nothing; otherwise empty
+/// @param problem why the file is invalid, in which case the policy permits only `nat`; otherwise empty
 /// @since 3.13
 public record OwnerPolicy(Set<String> components, boolean lends, Access commands, String problem) {
     /// The file, relative to the node's home.
@@ -52,8 +54,17 @@ public record OwnerPolicy(Set<String> components, boolean lends, Access commands
         try {
             return Optional.of(parse(TextFile.read(file)));
         } catch (IOException | IllegalArgumentException e) {
-            return Optional.of(new OwnerPolicy(Set.of(), false, Access.RESTRICTED, String.valueOf(e.getMessage())));
+            return Optional.of(new OwnerPolicy(Set.of(), false, Access.RESTRICTED, reason(e)));
         }
+    }
+
+    /// These two exceptions have only the path as their message.
+    private static String reason(Exception failure) {
+        return switch (failure) {
+            case NoSuchFileException _ -> "it is a link to a file that does not exist";
+            case AccessDeniedException _ -> "the node's user may not read it";
+            default -> String.valueOf(failure.getMessage());
+        };
     }
 
     private static OwnerPolicy parse(String text) {

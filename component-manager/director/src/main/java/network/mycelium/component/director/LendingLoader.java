@@ -6,13 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.component.Lease;
+import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.identity.OwnerPolicy;
 import network.mycelium.identity.Statements;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.command.Suggestions;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.repository.RepositoryIndex;
 import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceRegistration;
@@ -27,11 +31,10 @@ import org.osgi.service.component.annotations.Reference;
         service = {},
         reference = @Reference(name = "network", service = Statements.class))
 public final class LendingLoader implements HealthCheck {
-    /// `jobs` loads `wasm` for each task that requires it.
-    private static final List<String> COMPONENTS = List.of("market", "jobs");
 
     private final Path home;
     private final ComponentManager components;
+    private final RepositoryIndex index;
     private final Optional<OwnerPolicy> policy;
     private final Optional<ServiceRegistration<HealthCheck>> check;
     private final ControlLoop loop = ControlLoop.adaptive("lending-loader", Duration.ofMinutes(1), this::load);
@@ -39,7 +42,9 @@ public final class LendingLoader implements HealthCheck {
     private volatile String failure = "";
 
     @Activate
-    public LendingLoader(BundleContext context, @Reference ComponentManager components) {
+    public LendingLoader(
+            BundleContext context, @Reference ComponentManager components, @Reference RepositoryIndex index) {
+        this.index = index;
         this.components = components;
         this.home = Path.of(context.getProperty("mycelium.home"));
         this.policy = OwnerPolicy.read(home);
@@ -51,7 +56,7 @@ public final class LendingLoader implements HealthCheck {
 
     private Duration load() throws ComponentException {
         try {
-            for (String component : COMPONENTS) {
+            for (String component : PolicyReport.FOR_LENDING) {
                 if (!leases.containsKey(component) && !loop.isClosed()) {
                     leases.put(component, components.acquire(component, "owner's policy"));
                 }
@@ -81,7 +86,24 @@ public final class LendingLoader implements HealthCheck {
                         rules.lends() ? "lends capacity" : "set by the owner",
                         rules.components().isEmpty() ? "none" : String.join(", ", rules.components()),
                         rules.commands() == Access.READ_ONLY ? "read-only" : "none");
-        return new Finding(detail, problem(rules).stream().toList());
+        return new Finding(
+                detail,
+                Stream.concat(problem(rules).stream(), unknownNames(rules)).toList());
+    }
+
+    private Stream<Problem> unknownNames(OwnerPolicy rules) {
+        if (rules.components().isEmpty()) {
+            return Stream.empty();
+        }
+        List<String> bundled = index.bundled().stream()
+                .flatMap(bundle -> index.componentOf(bundle).stream())
+                .toList();
+        return rules.components().stream()
+                .filter(name -> !bundled.contains(name))
+                .map(name -> new Problem(
+                        "%s lists %s, which is no component of this distribution.%s"
+                                .formatted(OwnerPolicy.FILE, name, Suggestions.didYouMean(name, bundled)),
+                        "correct the name, and run `node restart`"));
     }
 
     private Optional<Problem> problem(OwnerPolicy rules) {
@@ -90,7 +112,7 @@ public final class LendingLoader implements HealthCheck {
         }
         if (!rules.problem().isEmpty()) {
             return Optional.of(new Problem(
-                    "%s permits nothing: %s".formatted(OwnerPolicy.FILE, rules.problem()),
+                    "%s is unusable, so only nat loads: %s".formatted(OwnerPolicy.FILE, rules.problem()),
                     "fix the file, and run `node restart`"));
         }
         return Optional.of(failure)

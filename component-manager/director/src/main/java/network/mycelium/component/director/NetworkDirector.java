@@ -168,7 +168,6 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Activate
     void activate(BundleContext context) {
-
         loop.own(new LocalChanges(context, host, loop::wakeLater), checks.register(context));
         start();
     }
@@ -279,9 +278,10 @@ public final class NetworkDirector implements Director, ReconcileProgress {
 
     @Override
     public boolean isDirectedHere(String component) {
-        return directives().stream()
-                .filter(one -> one.component().equals(component) && one.count() != Directive.ON_DEMAND)
-                .anyMatch(one -> placement(one).contains(host.id().toString()));
+        return reports.policy.loads(component)
+                || directives().stream()
+                        .filter(one -> one.component().equals(component) && one.count() != Directive.ON_DEMAND)
+                        .anyMatch(one -> placement(one).contains(host.id().toString()));
     }
 
     @Override

@@ -24,11 +24,11 @@ record OwnerVeto(Path home, RepositoryIndex index) {
     /// @param digests of its bundles
     Optional<String> objection(String component, Collection<String> digests) {
         return OwnerPolicy.read(home).flatMap(policy -> {
-            if (!policy.problem().isEmpty()) {
-                return Optional.of("%s is unusable: %s".formatted(OwnerPolicy.FILE, policy.problem()));
-            }
             if (!policy.permits(component)) {
-                return Optional.of("the owner's policy does not list it; the owner can add it in " + OwnerPolicy.FILE);
+                return Optional.of(
+                        policy.problem().isEmpty()
+                                ? "the owner's policy does not list it; the owner can add it in " + OwnerPolicy.FILE
+                                : "%s is unusable: %s".formatted(OwnerPolicy.FILE, policy.problem()));
             }
             return bundled().containsAll(digests)
                     ? Optional.empty()

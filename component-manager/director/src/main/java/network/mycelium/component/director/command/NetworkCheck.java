@@ -12,6 +12,7 @@ import network.mycelium.component.Ordinals;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.report.ReconcileProgress;
 import network.mycelium.component.state.InstanceStates;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.health.HealthCheck;
 import org.osgi.service.component.annotations.Component;
@@ -35,6 +36,9 @@ public final class NetworkCheck implements HealthCheck {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile InstanceStates states;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile NetworkIdentity identity;
 
     @Override
     public String name() {
@@ -76,6 +80,15 @@ public final class NetworkCheck implements HealthCheck {
                             "check that they run and are reachable (`p2p peers`, `p2p connect`); run `network revoke` for one that is lost"));
         }
         nodes.stream().filter(node -> node.peer().equals(peer)).forEach(node -> here(node, problems));
+        NetworkIdentity members = identity;
+        // The owner of a guest or of a revoked node cannot act on the operators' directives.
+        if (member && (self == null || members == null || !members.isGuest(self.id()))) {
+            directives(there, problems);
+        }
+        return new Finding("%d of %d members alive%s".formatted(heard, nodes.size(), starting(nodes, peer)), problems);
+    }
+
+    private void directives(Director there, List<Problem> problems) {
         there.directives().stream()
                 .flatMap(one -> Ordinals.expand(one).stream())
                 .forEach(directive -> unplaced(there, directive, problems));
@@ -85,7 +98,6 @@ public final class NetworkCheck implements HealthCheck {
                 .forEach(one -> problems.add(new Problem(
                         "%s %s is not followed: %s".formatted(one.kind(), one.key(), one.why()),
                         "correct it, or remove it with `network undirect`; `network directives` shows its signers")));
-        return new Finding("%d of %d members alive%s".formatted(heard, nodes.size(), starting(nodes, peer)), problems);
     }
 
     private static String starting(List<NodeReport> nodes, String self) {

@@ -227,13 +227,15 @@ public final class NetworkReports implements CommandGroup {
                 boolean wanted =
                         placed.contains(node.peer()) && (directive.count() != Directive.ON_DEMAND || runs.isPresent());
                 if (wanted || runs.isPresent()) {
+                    Optional<String> owner =
+                            wanted ? Optional.empty() : byOwner(node, directive, members.get(node.peer()));
                     table.row(
                             directive.key(),
-                            wanted ? versions(directive) : "no",
+                            wanted ? versions(directive) : owner.orElse("no"),
                             node.name(),
                             runs.map(Director.Running::version).orElse(""),
                             told.map(c -> c.state().toLowerCase(Locale.ROOT) + ": " + c.problem())
-                                    .orElseGet(() -> difference(directive, wanted, node, runs)));
+                                    .orElseGet(() -> difference(directive, wanted, owner.isPresent(), node, runs)));
                 } else if (directive.count() == Directive.ALL) {
                     absence(node, directive, members.get(node.peer()))
                             .ifPresent(why -> table.row(
@@ -252,6 +254,16 @@ public final class NetworkReports implements CommandGroup {
             }
         }
         return table;
+    }
+
+    /// Who wants a component on a node that follows no directive for it.
+    ///
+    /// @param member null if it has just left
+    private static Optional<String> byOwner(Director.NodeReport node, Directive directive, Member member) {
+        if (!PolicyReport.permits(node.status(), directive.component())) {
+            return Optional.of("by its owner's policy");
+        }
+        return member == null || LiveMember.takesPart(member) ? Optional.empty() : Optional.of("by its owner");
     }
 
     /// Why a member does not run what is directed to all; empty if the directive does not select it.
@@ -296,7 +308,11 @@ public final class NetworkReports implements CommandGroup {
     }
 
     private static String difference(
-            Directive directive, boolean wanted, Director.NodeReport node, Optional<Director.Running> runs) {
+            Directive directive,
+            boolean wanted,
+            boolean byOwner,
+            Director.NodeReport node,
+            Optional<Director.Running> runs) {
         if (!node.alive()) {
             return "the node is not heard";
         }
@@ -309,6 +325,6 @@ public final class NetworkReports implements CommandGroup {
         if (runs.get().state().equals(NodeState.STARTING) || wanted && runsOtherVersion(directive, runs.get())) {
             return "on its way";
         }
-        return wanted ? "" : "kept until its replacement runs, or needed by another lease on that node";
+        return wanted || byOwner ? "" : "kept until its replacement runs, or needed by another lease on that node";
     }
 }

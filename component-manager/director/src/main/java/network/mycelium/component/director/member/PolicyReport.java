@@ -9,6 +9,9 @@ import network.mycelium.identity.OwnerPolicy;
 /// The line of a node's report that lists the components which its owner lets the network direct there. A node without
 /// a policy has no such line.
 public record PolicyReport(Optional<OwnerPolicy> policy) {
+    /// What a node that lends loads by itself. `jobs` loads `wasm` for each task that requires it.
+    public static final List<String> FOR_LENDING = List.of("market", "jobs");
+
     private static final String KEY = "permitted components";
     private static final String NONE = "(none)";
 
@@ -45,6 +48,11 @@ public record PolicyReport(Optional<OwnerPolicy> policy) {
     public static boolean permits(Map<String, String> status, String component) {
         String line = status.get(KEY);
         return line == null || List.of(line.split(" ", -1)).contains(component);
+    }
+
+    /// Whether this node loads a component because of its policy.
+    public boolean loads(String component) {
+        return policy.filter(OwnerPolicy::lends).isPresent() && FOR_LENDING.contains(component);
     }
 
     /// Why a node is not selected.

@@ -8,16 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.Ignored;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.Running;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.health.HealthCheck.Finding;
 import network.mycelium.node.health.HealthCheck.Problem;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkCheckTest {
     private static final PeerId ME = PeerId.parse("12D3KooWAYjxA62dWgahX1Sef6ruxhtoU2J1B7isUVrS6HNGJxKS");
@@ -85,5 +89,33 @@ class NetworkCheckTest {
 
         well(finding);
         assertThat(finding.detail()).isEqualTo("1 of 1 members alive; still starting here: tuner");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"member, 2", "guest, 0", "revoked, 0"})
+    void the_operators_directives_are_no_problem_of_a_guest_or_a_revoked_node(String role, int problems) {
+        var directive = new Directive(
+                "tuner",
+                "",
+                Directive.Selector.EVERY,
+                1,
+                0,
+                Optional.empty(),
+                Instant.MAX,
+                1,
+                Instant.EPOCH,
+                List.of());
+        var check = new NetworkCheck();
+        check.director = Fakes.of(
+                Director.class,
+                Map.of(
+                        "nodes", _ -> List.of(node(role.equals("revoked") ? "you" : ME.toString(), true)),
+                        "directives", _ -> List.of(directive),
+                        "shortfall", _ -> List.of("no node has a GPU"),
+                        "placement", _ -> List.of(),
+                        "ignored", _ -> List.of(new Ignored("directive", "radio", List.of(), "a typo"))));
+        check.host = Fakes.of(Host.class, Map.of("id", _ -> ME));
+        check.identity = Fakes.of(NetworkIdentity.class, Map.of("isGuest", _ -> role.equals("guest")));
+        assertThat(check.look().problems()).hasSize(problems);
     }
 }

@@ -29,7 +29,7 @@ class OwnerPolicyTest {
         Files.createDirectories(home.resolve("config"));
         Files.createSymbolicLink(home.resolve(OwnerPolicy.FILE), home.resolve("unmounted"));
 
-        assertThat(OwnerPolicy.read(home).orElseThrow().problem()).isNotEmpty();
+        assertThat(OwnerPolicy.read(home).orElseThrow().problem()).contains("a link to a file that does not exist");
     }
 
     @Test
