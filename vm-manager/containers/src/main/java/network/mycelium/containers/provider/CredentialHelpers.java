@@ -3,15 +3,16 @@ package network.mycelium.containers.provider;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.containers.images.model.Reference;
@@ -24,23 +25,24 @@ import network.mycelium.support.deadline.ProcessTimeout;
 /// @param entries each as `REGISTRY=NAME`
 /// @param prefix of the programs' names
 record CredentialHelpers(List<String> entries, String prefix) {
-    private static final Logger LOG = System.getLogger(CredentialHelpers.class.getName());
     private static final Pattern ENTRY = Pattern.compile("([^=]+)=([\\w.-]+)");
     private static final Duration STALLED = Duration.ofMinutes(1);
     private static final int MAX_OUTPUT = 64 << 10;
+    private static final int MAX_QUOTE = 200;
 
     /// Empty if the registry has no helper, or the helper has no login.
-    Optional<Login> of(String host) {
+    Optional<Login> of(String host, Consumer<String> problems) {
         String registry = Reference.registry(host);
         for (String entry : entries) {
             Matcher parts = ENTRY.matcher(entry);
             if (!parts.matches()) {
-                LOG.log(Level.WARNING, "Invalid entry {0} in registry.helpers: expected REGISTRY=NAME", entry);
+                problems.accept("the entry %s in registry.helpers is invalid: expected REGISTRY=NAME".formatted(entry));
             } else if (Reference.registry(parts.group(1)).equals(registry)) {
+                String program = prefix + parts.group(2);
                 try {
-                    return Optional.of(ask(prefix + parts.group(2), registry));
+                    return Optional.of(ask(program, registry));
                 } catch (IOException e) {
-                    LOG.log(Level.WARNING, "The credential helper of {0} failed: {1}", registry, e.getMessage());
+                    problems.accept("the credential helper %s failed: %s".formatted(program, e.getMessage()));
                 }
             }
         }
@@ -48,26 +50,58 @@ record CredentialHelpers(List<String> entries, String prefix) {
     }
 
     private static Login ask(String program, String registry) throws IOException {
-        Process process = new ProcessBuilder(program, "get")
-                .redirectError(Redirect.DISCARD)
-                .start();
+        // Not a pipe: an agent that the helper starts would keep that open.
+        Path errors = Files.createTempFile("credential-helper", ".err");
+        try {
+            return ask(
+                    new ProcessBuilder(program, "get")
+                            .redirectError(errors.toFile())
+                            .start(),
+                    registry,
+                    errors);
+        } finally {
+            Files.deleteIfExists(errors);
+        }
+    }
+
+    private static Login ask(Process process, String registry, Path errors) throws IOException {
         BooleanSupplier stalled = new ProcessTimeout(STALLED).enforce(process);
         try {
             try (OutputStream in = process.getOutputStream()) {
                 // Docker stores its own registry under this name.
                 in.write((registry.equals("docker.io") ? "https://index.docker.io/v1/" : registry).getBytes(UTF_8));
+            } catch (IOException _) {
+                // It has ended without reading. Its exit code and output tell why.
             }
-            String output = new String(process.getInputStream().readNBytes(MAX_OUTPUT), UTF_8);
-            if (process.waitFor() != 0) {
-                throw new IOException(stalled.getAsBoolean() ? program + " made no progress" : output.strip());
+            String output = text(process.getInputStream());
+            if (process.waitFor() == 0) {
+                return parse(output);
             }
-            return parse(output);
+            String end = stalled.getAsBoolean()
+                    ? "it made no progress for %d s".formatted(STALLED.toSeconds())
+                    : "it exited with code " + process.exitValue();
+            // The protocol has errors on stdout, but the programs that a helper calls write to stderr.
+            throw new IOException(
+                    end + quote(output.contains("Secret") ? "" : output) + quote(text(Files.newInputStream(errors))));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("it was interrupted", e);
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private static String text(InputStream in) throws IOException {
+        try (in) {
+            return new String(in.readNBytes(MAX_OUTPUT), UTF_8);
+        }
+    }
+
+    /// The last line, made fit for a terminal.
+    private static String quote(String text) {
+        String all = text.strip();
+        String line = all.substring(all.lastIndexOf('\n') + 1).replaceAll("\\p{Cntrl}", " ");
+        return line.isEmpty() ? "" : " (%s)".formatted(line.substring(0, Math.min(line.length(), MAX_QUOTE)));
     }
 
     /// No error quotes the output, which may have the secret.

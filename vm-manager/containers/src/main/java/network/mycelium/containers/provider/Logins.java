@@ -1,8 +1,6 @@
 package network.mycelium.containers.provider;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.registry.Login;
 import network.mycelium.files.AtomicFiles;
@@ -23,8 +22,6 @@ import network.mycelium.node.command.Access;
 /// Credentials for registries: this node's own, or else the network's. Its own are in a private file, with host, user
 /// and Base64 password on each line. The network's are secrets. Both are read for each use. Thread-safe.
 public final class Logins {
-    private static final Logger LOG = System.getLogger(Logins.class.getName());
-
     /// The name of a secret that a deployment mounts has no slash, so no container can read these.
     private static final String PREFIX = "registry/";
 
@@ -36,9 +33,9 @@ public final class Logins {
         this.sealed = sealed;
     }
 
-    Optional<Login> of(String host) {
+    Optional<Login> of(String host, Consumer<String> problems) {
         String registry = Reference.registry(host);
-        return local(registry).or(() -> shared(registry));
+        return local(registry, problems).or(() -> shared(registry, problems));
     }
 
     /// Whether the network has credentials for a registry.
@@ -47,7 +44,7 @@ public final class Logins {
                 .anyMatch(secret -> secret.key().equals(PREFIX + host));
     }
 
-    private Optional<Login> shared(String host) {
+    private Optional<Login> shared(String host, Consumer<String> problems) {
         if (!isShared(host)) {
             return Optional.empty();
         }
@@ -57,10 +54,10 @@ public final class Logins {
             if (parts.length == 2) {
                 return Optional.of(new Login(parts[0], parts[1]));
             }
-            LOG.log(Level.WARNING, "The network''s credentials for {0} are invalid; run `container login` again", host);
+            problems.accept("the network's credentials are invalid; run `container login` again");
             return Optional.empty();
         } catch (IdentityException e) {
-            LOG.log(Level.WARNING, "Contacting {0} without the network''s credentials: {1}", host, e.getMessage());
+            problems.accept("the network's credentials cannot be read: " + e.getMessage());
             return Optional.empty();
         }
     }
@@ -77,16 +74,11 @@ public final class Logins {
                 SealedStatements.SECRET, PREFIX + host, content, new Readers(Access.STANDARD, List.of(), Map.of()));
     }
 
-    private Optional<Login> local(String host) {
+    private Optional<Login> local(String host, Consumer<String> problems) {
         try {
             return Optional.ofNullable(all().get(host));
         } catch (IOException | IllegalArgumentException e) {
-            LOG.log(
-                    Level.WARNING,
-                    "Contacting {0} without credentials, because {1} cannot be read: {2}",
-                    host,
-                    file,
-                    e.getMessage());
+            problems.accept("the credentials in %s cannot be read: %s".formatted(file, e.getMessage()));
             return Optional.empty();
         }
     }

@@ -6,6 +6,7 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.mycelium.containers.images.registry.Confinement;
 import network.mycelium.containers.images.registry.Login;
@@ -16,9 +17,11 @@ import network.mycelium.containers.provider.namespace.Quota;
 
 /// Which registries this node contacts and how, by its current settings. Thread-safe.
 record RegistryAccess(Supplier<ContainersConfig> config) {
+    private static final System.Logger LOG = System.getLogger(RegistryAccess.class.getName());
+
     RegistrySettings settings(Logins logins) {
         return new RegistrySettings(
-                registry -> helper(registry).or(() -> logins.of(registry)),
+                (registry, problems) -> login(logins, registry, problems),
                 this::isPlain,
                 RegistrySettings.USUAL.patience(),
                 this::isAllowed,
@@ -39,8 +42,7 @@ record RegistryAccess(Supplier<ContainersConfig> config) {
         try {
             return NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException e) {
-            System.getLogger(RegistryAccess.class.getName())
-                    .log(Level.WARNING, "The addresses of this host cannot be read: {0}", e.getMessage());
+            LOG.log(Level.WARNING, "The addresses of this host cannot be read: {0}", e.getMessage());
             return true;
         }
     }
@@ -51,8 +53,12 @@ record RegistryAccess(Supplier<ContainersConfig> config) {
                 || routes().mirrors().stream().anyMatch(mirror -> mirror.host().equals(registry));
     }
 
-    private Optional<Login> helper(String registry) {
-        return new CredentialHelpers(List.of(config.get().registry_helpers()), "docker-credential-").of(registry);
+    private Optional<Login> login(Logins logins, String registry, Consumer<String> problems) {
+        Consumer<String> logged =
+                problems.andThen(problem -> LOG.log(Level.WARNING, "Credentials for {0}: {1}", registry, problem));
+        return new CredentialHelpers(List.of(config.get().registry_helpers()), "docker-credential-")
+                .of(registry, logged)
+                .or(() -> logins.of(registry, logged));
     }
 
     private boolean isPlain(String registry) {

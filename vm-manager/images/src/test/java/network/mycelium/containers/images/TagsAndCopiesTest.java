@@ -161,10 +161,10 @@ class TagsAndCopiesTest {
         for (Images node : List.of(operator, node(source(new DirectMember("ann", operator, true))))) {
             Resolved found = renew(node);
             assertThat(found.image().manifest()).isEqualTo(old);
-            assertThat(found.warning().orElseThrow()).contains("did not respond", "rate limiting", old.toString());
+            assertThat(found.warning().orElseThrow()).contains("is unavailable", "rate limiting", old.toString());
         }
         Images node = node(source(new DirectMember("eve", member, false)));
-        assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("cannot be found", "did not respond");
+        assertThatThrownBy(() -> renew(node)).hasMessageContainingAll("cannot be found", "is unavailable");
     }
 
     @Test

@@ -97,7 +97,7 @@ public final class TagResolver {
     }
 
     private Resolution lastKnown(Reference tag, List<OperatorTag> known, IOException failure) throws IOException {
-        String cause = "%s did not respond: %s".formatted(tag.registry(), ImageFault.reason(failure));
+        String cause = "%s is unavailable: %s".formatted(tag.registry(), ImageFault.reason(failure));
         Descriptor image = store.described(tag)
                 .or(() -> known.stream().map(OperatorTag::image).findFirst())
                 .orElseThrow(() -> unknown(tag, cause));

@@ -223,12 +223,14 @@ public final class Registries implements Origin {
             authorization.ifPresent(value -> all.put("Authorization", value));
             Web.Answer answer = known.web().send(method, to, all, body);
             if (answer.status() != 401 || again) {
+                known.explainDenial(host, answer);
                 return answer;
             }
             Optional<Challenge> challenge =
                     Challenge.parse(answer.header("WWW-Authenticate").orElse(null));
             authorization = challenge.isPresent() ? known.answer(what, host, scope, challenge.get()) : Optional.empty();
             if (authorization.isEmpty()) {
+                known.explainDenial(host, answer);
                 return answer;
             }
             answer.close();

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// @param allowed whether a registry may be contacted, by the host in the names of its images
 /// @param routes read for each request, so that a change of settings applies at once
 public record RegistrySettings(
-        Function<String, Optional<Login>> logins,
+        LoginSource logins,
         Predicate<String> plain,
         Duration patience,
         Predicate<String> allowed,
@@ -25,10 +25,16 @@ public record RegistrySettings(
     /// No logins, a timeout of 30 seconds, and only registries on the loopback: others must be allowed explicitly.
     public static final RegistrySettings USUAL = new RegistrySettings(Map.of(), Set.of(), Duration.ofSeconds(30));
 
+    /// Finds the credentials for a registry.
+    public interface LoginSource {
+        /// @param problems is told of each place that should have had them, and failed
+        Optional<Login> of(String host, Consumer<String> problems);
+    }
+
     /// Fixed settings for registries on the loopback.
     public RegistrySettings(Map<String, Login> logins, Set<String> plain, Duration patience) {
         this(
-                host -> Optional.ofNullable(logins.get(host)),
+                (host, _) -> Optional.ofNullable(logins.get(host)),
                 Set.copyOf(plain)::contains,
                 patience,
                 RegistrySettings::isLoopback,
@@ -46,7 +52,7 @@ public record RegistrySettings(
 
     /// The same with one login for all registries.
     RegistrySettings with(Login login) {
-        return new RegistrySettings(_ -> Optional.of(login), plain, patience, allowed, routes);
+        return new RegistrySettings((_, _) -> Optional.of(login), plain, patience, allowed, routes);
     }
 
     /// Whether a host is this machine, which nobody listens in on.

@@ -6,10 +6,13 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
+import network.mycelium.containers.images.model.DeniedException;
 import network.mycelium.node.command.JsonText;
 
 /// What shows registries who asks, kept as long as they say. Threading: any.
@@ -24,6 +27,9 @@ final class Tokens {
     private final Web web;
     private final RegistrySettings settings;
     private final Map<String, Token> kept = new ConcurrentHashMap<>();
+
+    /// By host: why the last search for credentials failed. It matters only if access is then denied.
+    private final Map<String, String> problems = new ConcurrentHashMap<>();
 
     private record Token(String authorization, long until) {}
 
@@ -52,7 +58,7 @@ final class Tokens {
     /// @param scope what is wanted, unless the challenge says so itself
     /// @return empty if this node has nothing to show
     Optional<String> answer(String what, String host, String scope, Challenge challenge) throws IOException {
-        Optional<Login> login = settings.logins().apply(host);
+        Optional<Login> login = login(host);
         if ("basic".equals(challenge.scheme())) {
             login.ifPresent(known -> keep(what, known.basic(), MAX_SECONDS));
             return login.map(Login::basic);
@@ -73,10 +79,30 @@ final class Tokens {
         Map<String, String> headers =
                 login.map(known -> Map.of("Authorization", known.basic())).orElse(Map.of());
         try (Web.Answer answer = web.send("GET", address(uri.toString()), headers, Web.Body.NONE)) {
+            explainDenial(host, answer);
             if (answer.status() != 200) {
                 throw answer.failure();
             }
             return Optional.of(token(what, answer.content(MAX_ANSWER)));
+        }
+    }
+
+    private Optional<Login> login(String host) {
+        List<String> found = new ArrayList<>();
+        Optional<Login> login = settings.logins().of(host, found::add);
+        if (problems.size() >= MAX_KEPT) {
+            problems.clear();
+        }
+        problems.compute(host, (_, _) -> found.isEmpty() ? null : String.join("; ", found));
+        return login;
+    }
+
+    /// Closes the answer and throws, if it denies access after the search for credentials has failed.
+    void explainDenial(String host, Web.Answer answer) throws DeniedException {
+        String problem = problems.get(host);
+        if (answer.isDenied() && problem != null) {
+            answer.close();
+            throw new DeniedException("it denied access, and " + problem);
         }
     }
 

@@ -98,7 +98,7 @@ class PrivateRegistryTest {
     private static Registries through(String proxy, Path trusted) {
         var routes = RegistryRoutes.of(List.of(), proxy, List.of(trusted.toString()), Map.of());
         return new Registries(new RegistrySettings(
-                _ -> Optional.empty(), _ -> false, Duration.ofMinutes(1), _ -> true, () -> routes));
+                (_, _) -> Optional.empty(), _ -> false, Duration.ofMinutes(1), _ -> true, () -> routes));
     }
 
     private HttpsServer registry() throws Exception {

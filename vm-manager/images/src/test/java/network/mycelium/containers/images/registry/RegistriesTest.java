@@ -49,6 +49,8 @@ class RegistriesTest {
     private Fetcher fetcher;
     private Registries registries;
     private RegistryRoutes routes = RegistryRoutes.DIRECT;
+    private RegistrySettings.LoginSource logins =
+            (name, _) -> Optional.of(new Login("ann", "secret")).filter(login -> name.equals(host));
 
     private static Descriptor layer() {
         new Random(1).nextBytes(BLOB);
@@ -62,7 +64,7 @@ class RegistriesTest {
         host = "127.0.0.1:" + server.getAddress().getPort();
         store = new ImageStore(home, 1 << 30, UnpackRules.USUAL);
         registries = new Registries(new RegistrySettings(
-                name -> Optional.of(new Login("ann", "secret")).filter(login -> name.equals(host)),
+                (name, problems) -> logins.of(name, problems),
                 name -> false,
                 Duration.ofSeconds(20),
                 RegistrySettings::isLoopback,
@@ -99,6 +101,26 @@ class RegistriesTest {
 
     private Reference name() {
         return Reference.parse(host + "/a/web:1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Basic, 200, 401", "Bearer, 401, 401", "Bearer, 200, 401", "Bearer, 200, 403"})
+    void a_denial_names_why_credentials_were_missing(String scheme, int ofToken, int withToken) throws IOException {
+        logins = (_, problems) -> {
+            problems.accept("the helper failed");
+            return Optional.empty();
+        };
+        on("/token", exchange -> send(exchange, ofToken, "{\"token\":\"t1\"}".getBytes(UTF_8)));
+        on("/v2/a/web/", exchange -> {
+            exchange.getResponseHeaders()
+                    .set("WWW-Authenticate", "%s realm=\"http://%s/token\"".formatted(scheme, host));
+            send(exchange, exchange.getRequestHeaders().containsKey("Authorization") ? withToken : 401, new byte[0]);
+        });
+
+        assertThatThrownBy(() -> registries.find(name())).hasMessage("it denied access, and the helper failed");
+        assertThatThrownBy(() -> registries.find(name()))
+                .as("with a kept token")
+                .hasMessageContaining("the helper failed");
     }
 
     @Test
