@@ -80,29 +80,38 @@ public final class Cgroups {
 
     /// The controllers for limits that this host lacks, as Raspberry Pi OS lacks `memory`.
     public List<String> missing() {
+        try {
+            return readMissing();
+        } catch (IOException _) {
+            // No limit is dropped on a guess, and `warning` reports the failure.
+            return List.of();
+        }
+    }
+
+    /// Says what is [#missing] and what to do, or why that is unknown.
+    public Optional<String> warning() {
+        try {
+            return Optional.of(String.join(" and ", readMissing()))
+                    .filter(names -> !names.isEmpty())
+                    .map(names -> names + " limits are not enforced, because this host lacks that cgroup controller"
+                            + " (`mycelium doctor` prints the fix)");
+        } catch (IOException e) {
+            return Optional.of("the cgroup controllers of this host cannot be read, so limits may fail: " + e);
+        }
+    }
+
+    private List<String> readMissing() throws IOException {
         Set<String> present = new HashSet<>();
-        trees.forEach(tree -> present.addAll(unified ? enabled(tree) : tree.controllers()));
+        for (Tree tree : trees) {
+            present.addAll(unified ? enabled(tree) : tree.controllers());
+        }
         return LIMITING.stream().filter(one -> !present.contains(one)).toList();
     }
 
-    /// Says what is [#missing], and what to do.
-    public Optional<String> warning() {
-        return Optional.of(String.join(" and ", missing()))
-                .filter(names -> !names.isEmpty())
-                .map(names ->
-                        "%s limits are not enforced, because this host lacks that cgroup controller (`mycelium doctor` prints the fix)"
-                                .formatted(names));
-    }
-
-    private static List<String> enabled(Tree tree) {
-        try {
-            return List.of(Files.readString(tree.folder().resolve("cgroup.controllers"))
-                    .strip()
-                    .split(" "));
-        } catch (IOException _) {
-            // No limit is dropped on a guess. runc reports one that it cannot apply.
-            return LIMITING;
-        }
+    private static List<String> enabled(Tree tree) throws IOException {
+        return List.of(Files.readString(tree.folder().resolve("cgroup.controllers"))
+                .strip()
+                .split(" "));
     }
 
     /// Whether programs can be kept from using the disk as memory.

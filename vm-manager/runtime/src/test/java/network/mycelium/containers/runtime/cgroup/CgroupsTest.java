@@ -49,6 +49,13 @@ class CgroupsTest {
     }
 
     @Test
+    void unreadable_controllers_are_reported_and_drop_no_limit(@TempDir Path root) {
+        Cgroups cgroups = Cgroups.of(List.of(SECOND.replace("/sys/fs/cgroup", root.toString())));
+        assertEquals(List.of(), cgroups.missing());
+        assertTrue(cgroups.warning().orElseThrow().contains(root + "/cgroup.controllers"));
+    }
+
+    @Test
     void numbers_are_read_or_are_zero(@TempDir Path folder) throws Exception {
         Path events = Files.writeString(folder.resolve("memory.events"), "oom 3\noom_kill 2\n");
         Path current = Files.writeString(folder.resolve("memory.current"), "4096\n");
