@@ -11,7 +11,7 @@
   <properties>
     <stage>${project.build.directory}/stage</stage>
     <!-- Files outside of this module that it is built from. -->
-    <incremental.inputs>../../mycelium ../../scripts/build-id</incremental.inputs>
+    <incremental.inputs>../../mycelium ../../scripts/build-id ../../scripts/doctor ../../scripts/train</incremental.inputs>
     <dist>${project.build.directory}/mycelium</dist>
   </properties>
   <dependencies>

@@ -69,6 +69,13 @@ public final class Assembler {
             cache.rewrite(jars.filter(file -> file.toString().endsWith(".jar")).toList(), "trim", JarTrimmer::trim);
         }
         Files.copy(Path.of(args[2]), dist.resolve("mycelium"), StandardCopyOption.COPY_ATTRIBUTES);
+        Path scripts = Files.createDirectory(dist.resolve("scripts"));
+        for (String command : List.of("doctor", "train")) {
+            Files.copy(
+                    Path.of(args[5]).resolveSibling(command),
+                    scripts.resolve(command),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
         Files.copy(Path.of(args[3]), dist.resolve("lib/jvm.options"));
         Files.copy(Path.of(args[3]).resolveSibling("slots.sh"), dist.resolve("lib/slots.sh"));
         Path key = releaseKey();
