@@ -87,6 +87,7 @@ class DoctorTest {
                 arguments(
                         CLOSED.formatted("input", "tcp dport 40010 accept;"), 0, "Add the rule: tcp dport 4001 accept"),
                 arguments(CLOSED.formatted("forward", ""), 0, "A forward chain drops"),
+                arguments("fake firewall-cmd true; iptables -P FORWARD DROP", 0, "-I FORWARD -i my-+ -j ACCEPT"),
                 arguments("fake ufw 'echo Status: active'", 0, "ufw route allow in on my-+"),
                 arguments("fake firewall-cmd '[ $1 = --state ]'", 0, "--zone=trusted --add-interface=my-+"));
     }

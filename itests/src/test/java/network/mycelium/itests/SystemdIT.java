@@ -180,11 +180,11 @@ class SystemdIT {
     @Test
     @Order(6)
     void the_rules_return_after_a_reload_of_nftables() throws Exception {
-        String tables = host.output("nft list tables | grep my- | sort");
+        String tables = host.output("nft list tables | grep my- | grep -v counters | sort");
 
         host.run("systemctl start nftables; systemctl reload nftables").ok();
 
-        host.eventually("[ \"$(nft list tables | grep my- | sort)\" = '%s' ]".formatted(tables));
+        host.eventually("[ \"$(nft list tables | grep my- | grep -v counters | sort)\" = '%s' ]".formatted(tables));
         assertThat(runs()).isEqualTo(1);
     }
 

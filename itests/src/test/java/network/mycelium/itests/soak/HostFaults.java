@@ -112,7 +112,7 @@ record HostFaults(Cluster cluster, Report report) {
         return host(host)
                 .run("nft", "list", "tables")
                 .lines()
-                .filter(table -> !table.endsWith(" filter"))
+                .filter(table -> !table.endsWith(" filter") && !table.endsWith("-counters"))
                 .toList();
     }
 

@@ -21,6 +21,7 @@ import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.network.bridge.Attachment;
+import network.mycelium.containers.network.bridge.Blockage;
 import network.mycelium.containers.network.bridge.EgressPolicy;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.network.pump.FirewallEvents;
@@ -206,6 +207,19 @@ public final class FirewallGuard {
     /// Why the rules cannot be loaded; empty while they are in effect.
     public Optional<String> problem() {
         return problem;
+    }
+
+    /// The traffic of containers that the host's own firewall drops.
+    public Optional<Blockage> blockage() {
+        Optional<Engine.Parts> parts = engine.partsNow();
+        try {
+            return parts.isPresent() ? parts.get().network().blockage() : Optional.empty();
+        } catch (IOException e) {
+            // A reload has just removed the counters. The next pass restores them, or reports why it cannot.
+            LOG.log(Level.DEBUG, "The firewall''s counters cannot be read: {0}", e.getMessage());
+            mayHaveChanged.set(true);
+            return Optional.empty();
+        }
     }
 
     @Deactivate

@@ -93,6 +93,9 @@ public final class ContainersStatus implements StatusLine, HealthCheck, MetricSo
                 .ifPresent(why -> problems.add(new Problem(
                         "the firewall rules of containers cannot be loaded: " + why,
                         "check that `nft list ruleset` works; containers may not be isolated meanwhile")));
+        firewall.blockage()
+                .ifPresent(found -> problems.add(new Problem(
+                        "this host's firewall drops the traffic of containers: " + found.traffic(), found.remedy())));
         deployments.instances().forEach((instance, health) -> {
             if (health.state() == State.FAILED || health.state() == State.UNFIT) {
                 problems.add(new Problem(

@@ -1,6 +1,8 @@
 package network.mycelium.containers.network.bridge;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -9,12 +11,15 @@ import java.util.function.Supplier;
 
 /// Keeps the host's firewall and forwarding as a node's network needs them. Not thread-safe.
 final class Firewall {
+    private static final Logger LOG = System.getLogger(Firewall.class.getName());
+
     private final Tools tools;
     private final Rules rules;
     private final Subnet range;
     private final Supplier<String> known;
     private final Forwarding forwarding;
     private final DockerRules docker;
+    private final HostFirewall host;
 
     private Wanted wanted;
     private boolean isRouter;
@@ -47,6 +52,7 @@ final class Firewall {
         this.known = known;
         this.forwarding = new Forwarding(tools);
         this.docker = new DockerRules(tools);
+        this.host = new HostFirewall(tools, rules, range);
         this.wanted = new Wanted(settings, "", Optional.empty());
     }
 
@@ -132,7 +138,17 @@ final class Firewall {
         if (hasDocker) {
             docker.add();
         }
+        try {
+            host.follow(ruleset, wanted.settings);
+        } catch (IOException e) {
+            // A kernel without counters still isolates containers.
+            LOG.log(Level.WARNING, "A firewall that blocks containers would not be noticed: {0}", e.getMessage());
+        }
         return isDamaged;
+    }
+
+    Optional<Blockage> blockage() throws IOException {
+        return host.blockage();
     }
 
     /// Without counters and the elements of sets.
@@ -149,6 +165,6 @@ final class Firewall {
     }
 
     void remove() throws IOException {
-        tools.nft(rules.none() + rules.noTenants());
+        tools.nft(rules.none() + rules.noTenants() + host.none());
     }
 }

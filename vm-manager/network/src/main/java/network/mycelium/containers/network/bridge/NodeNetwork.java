@@ -126,6 +126,11 @@ public final class NodeNetwork implements AutoCloseable {
         return !removed && firewall.restore();
     }
 
+    /// What the host's own firewall has dropped since [#restoreRules] saw it change.
+    public synchronized Optional<Blockage> blockage() throws IOException {
+        return removed ? Optional.empty() : firewall.blockage();
+    }
+
     /// The cheap part of [#restoreRules]: it follows the host's `ip_forward`.
     public synchronized void followForwarding() throws IOException {
         if (!removed) {

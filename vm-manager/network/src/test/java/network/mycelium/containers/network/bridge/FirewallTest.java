@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A node's host between its owner's LAN and a second private network. Each act is tried by a real connection.
 class FirewallTest {
@@ -203,6 +205,39 @@ class FirewallTest {
         shell(host, "echo 1 >/proc/sys/net/ipv4/ip_forward");
         network.close();
         assertThat(shell(lan, connect(VPN, PORT, 20))).startsWith("open");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            input   | policy drop;                                | DNS queries, connections to services
+            input   | reject;                                     | DNS queries, connections to services
+            input   | policy drop; udp dport 53 accept;           | connections to services
+            input   | policy drop; iifname "my-*" accept;         |
+            input   | policy drop; ip saddr 10.0.0.0/8 accept;    |
+            forward | policy drop;                                | outbound connections
+            forward | policy drop; iifname "my-*" accept;         | replies from outside
+            forward | ip daddr 172.20.0.0/24 reject;              |
+            """)
+    void what_the_hosts_firewall_drops_entirely_is_reported(String hook, String rules, String expected)
+            throws Exception {
+        Attachment container = network.attach("web-1");
+        shell(host, "nft 'table inet own { chain c { type filter hook %s priority 0; %s }; }'".formatted(hook, rules));
+        network.restoreRules();
+        assertThat(network.blockage()).isEmpty();
+
+        String acts = Stream.of(VPN, PUBLIC, OWN_SERVICE)
+                .map(address -> connect(address, PORT, 2) + " &\n")
+                .collect(Collectors.joining("", "echo >/dev/udp/$0/53\n", "wait"));
+        String gateway = network.gateway().getHostAddress();
+        host.run("nsenter", "--net=" + container.namespace(), "bash", "-c", acts, gateway);
+
+        assertThat(network.restoreRules()).isFalse();
+        assertThat(network.blockage().map(Blockage::traffic)).isEqualTo(Optional.ofNullable(expected));
+
+        shell(host, "nft delete table inet own");
+        network.restoreRules();
+        assertThat(network.blockage()).isEmpty();
+        assertThat(shell(host, "nft list tables")).doesNotContain("counters");
     }
 
     @Test
