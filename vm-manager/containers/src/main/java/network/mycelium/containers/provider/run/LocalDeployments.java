@@ -161,6 +161,8 @@ public final class LocalDeployments implements InstanceHealth, LocalContainers {
     private void happened(Event event) {
         if (event.kind() == Event.Kind.OUT_OF_MEMORY) {
             LOG.log(Level.WARNING, "{0} exceeded its memory limit: {1}", event.container(), event.detail());
+        } else if (event.kind() == Event.Kind.ENDED || event.kind() == Event.Kind.FENCED) {
+            LOG.log(Level.INFO, "The container {0} has ended: {1}", event.container(), event.detail());
         }
         reconcilers()
                 .filter(here -> here.running().stream()
