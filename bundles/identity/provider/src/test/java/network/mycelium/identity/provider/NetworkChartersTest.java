@@ -15,6 +15,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Item;
+import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.provider.documents.ExportedDocuments;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.node.command.Access;
@@ -68,6 +69,40 @@ class NetworkChartersTest extends TestNodes {
         founder.statements.approve("directive", "weather");
         awaitHolds(bob, "weather");
         bob.invite(1);
+    }
+
+    @Test
+    void a_second_operator_finds_all_that_the_founder_said_alone() throws Exception {
+        TestNode founder = founder();
+        TestNode bob = joined(founder, "bob", Access.STANDARD);
+        for (int i = 0; i < 40; i++) {
+            say(founder, "d" + i, "run");
+        }
+        await().until(() -> bob.statements.of("directive").size() == 40);
+
+        founder.charters.propose(new Change.Add("bob", bob.swarm.id()), code(0));
+
+        await().until(() -> bob.charters.present().version() == 1);
+        await().until(() -> bob.identity.member(bob.swarm.id()).orElseThrow().access() == Access.FULL);
+        assertThat(founder.statements.of("directive")).hasSize(40);
+        assertThat(bob.statements.of("directive")).hasSize(40);
+    }
+
+    @Test
+    void a_proposal_that_would_displace_a_recent_one_is_refused_until_one_is_approved() throws Exception {
+        TestNode founder = founder();
+        TestNode bob = operator(founder, "bob");
+        for (int i = 0; i < Limits.PROPOSALS; i++) {
+            say(founder, "d" + i, "run");
+        }
+
+        assertThatThrownBy(() -> say(founder, "more", "run")).hasMessageContaining("16 proposals of this node wait");
+
+        await().until(() -> bob.statements.proposals().size() == Limits.PROPOSALS);
+        bob.statements.approve("directive", "d0");
+        awaitHolds(founder, "d0");
+        say(founder, "more", "run");
+        assertThat(founder.statements.proposals()).hasSize(Limits.PROPOSALS);
     }
 
     @Test

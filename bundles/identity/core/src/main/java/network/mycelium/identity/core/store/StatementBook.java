@@ -199,6 +199,9 @@ final class StatementBook {
     /// Whether a statement that these keys signed would be forgotten at once, for one that all of them support outranks
     /// it.
     boolean isOutranked(Document<Statement> document, Set<Key> counting) {
+        if (!authority.missingLists().isEmpty()) {
+            return false;
+        }
         Entry probe = new Entry(document);
         counting.forEach(key -> probe.signatures.put(key, new byte[0]));
         find(document.hash()).ifPresent(known -> probe.signatures.putAll(known.signatures));
@@ -254,7 +257,11 @@ final class StatementBook {
             }
             queue.addAll(assign(register, shelf));
             refresh(register, shelf);
-            queue.addAll(trim(shelf));
+            // A list that is still to come may name any statement, so no limit drops one before that.
+            if (authority.missingLists().isEmpty()) {
+                prune(shelf);
+                queue.addAll(trim(shelf));
+            }
             queue.addAll(assign(register, shelf));
             if (shelf.entries.isEmpty()) {
                 shelves.remove(register);
@@ -326,29 +333,27 @@ final class StatementBook {
             entry.satisfied = isSatisfied(entry, shelf);
         }
         shelf.entries.sort(Entry.RANK.reversed());
-        List<Entry> gone = new ArrayList<>();
-        Map<Object, Integer> places = new HashMap<>();
-        for (Entry entry : shelf.entries) {
-            if (!entry.isSupported()) {
-                // A list that is to come may name it.
-                if (authority.missingLists().isEmpty()) {
-                    gone.add(entry);
-                }
-            } else if (shelf.entries.stream().anyMatch(t -> outranks(t, entry))
-                    || entry.satisfied && !hasPlace(entry, places)) {
-                gone.add(entry);
-            }
-        }
-        gone.forEach(this::drop);
-        if (authority.missingLists().isEmpty()) {
-            shelf.entries.forEach(Entry::keepSupport);
-        }
         shelf.holder =
                 shelf.entries.stream().filter(e -> e.satisfied).findFirst().orElse(null);
         boolean same = before == null ? shelf.holder == null : shelf.holder != null && before == shelf.holder;
         if (!same || register.kind().equals(Renewal.KIND)) {
             changed.add(register);
         }
+    }
+
+    /// Forgets the statements that can never hold on this path, and the signatures that do not count. The holder stays.
+    private void prune(Shelf shelf) {
+        List<Entry> gone = new ArrayList<>();
+        Map<Object, Integer> places = new HashMap<>();
+        for (Entry entry : shelf.entries) {
+            if (!entry.isSupported()
+                    || shelf.entries.stream().anyMatch(t -> outranks(t, entry))
+                    || entry.satisfied && !hasPlace(entry, places)) {
+                gone.add(entry);
+            }
+        }
+        gone.forEach(this::drop);
+        shelf.entries.forEach(Entry::keepSupport);
     }
 
     /// Of each who supports any of the register eight are kept: a statement that is among the eight of one stays.

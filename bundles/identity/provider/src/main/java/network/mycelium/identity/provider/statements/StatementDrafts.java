@@ -13,6 +13,9 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.member.Renewal;
+import network.mycelium.identity.core.state.Held;
+import network.mycelium.identity.core.state.Limits;
+import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 
 /// Builds the unsigned statements of this node. Thread-safe.
@@ -56,6 +59,30 @@ record StatementDrafts(NetworkDocuments documents, SigningPolicy policy, Instant
             return draft;
         } catch (IllegalArgumentException e) {
             throw new IdentityException(Kind.INVALID, "Invalid statement: %s.".formatted(e.getMessage()), e);
+        }
+    }
+
+    /// A further proposal would displace one of the signer's, unnoticed. Those that nobody approved for an hour may go,
+    /// because no command withdraws a proposal.
+    void requireRoom(Statement next, Key signer) throws IdentityException {
+        long since = clock.millis() - Duration.ofHours(1).toMillis();
+        long waiting = documents.read(holding -> holding.charter().needed(next.kind()) < 2
+                ? 0L
+                : holding.proposals().stream()
+                        .filter(held -> held.operators().contains(signer))
+                        .map(Held::statement)
+                        .filter(one -> one.said() > since && !one.register().equals(next.register()))
+                        .filter(one -> holding.holds(one.register())
+                                .filter(held -> held.statement().charter() >= one.charter()
+                                        && held.statement().sequence() >= one.sequence())
+                                .isEmpty())
+                        .count());
+        if (waiting >= Limits.PROPOSALS) {
+            throw new IdentityException(
+                    Kind.STATE,
+                    ("The %s is not proposed: %d proposals of this node wait for signatures. Have another operator"
+                                    + " approve them (`network proposals`), and repeat the command.")
+                            .formatted(next.register(), waiting));
         }
     }
 

@@ -146,6 +146,7 @@ public final class StatementSigner {
                 throw SigningPolicy.refused(register, draft.objections());
             }
             if (!asks) {
+                drafts.requireRoom(statement, signer.key());
                 return sign(draft.document(), action);
             }
         }
