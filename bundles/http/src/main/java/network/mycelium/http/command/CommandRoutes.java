@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,8 +16,10 @@ import java.util.regex.Pattern;
 import network.mycelium.http.access.Token;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Command;
+import network.mycelium.node.command.CommandHelp;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.node.command.Parameter;
 import network.mycelium.node.command.UsageException;
 
 /// Which command a path of the API calls: `/SCOPE/COMMAND`, or the name of a resource, as `resources.properties` has
@@ -137,7 +140,8 @@ final class CommandRoutes {
             }
         }
         object(object.containsKey("options") ? object.get("options") : Map.of(), "options")
-                .forEach((name, value) -> option(route, words, name.toString(), text(value)));
+                .forEach((name, value) -> values(route, name.toString(), value)
+                        .forEach(each -> option(route, words, name.toString(), text(each))));
         Object given = object.containsKey("words") ? object.get("words") : List.of();
         if (!(given instanceof List<?> list)) {
             throw new UsageException("Invalid words: expected a list of strings.");
@@ -178,6 +182,27 @@ final class CommandRoutes {
             return map;
         }
         throw new UsageException(what + " must be an object.");
+    }
+
+    /// A repeatable option takes a list.
+    private static List<?> values(Route route, String name, Object value) {
+        if (!(value instanceof List<?> list)) {
+            return Collections.singletonList(value);
+        }
+        Parameter option = options(route).get("--" + name);
+        if (option == null || !option.repeated()) {
+            throw new UsageException("Invalid %s: only a repeatable option takes a list.".formatted(name));
+        }
+        return list;
+    }
+
+    /// The declared options of a command and its subcommands, by each of their names.
+    static Map<String, Parameter> options(Route route) {
+        Map<String, Parameter> declared = new TreeMap<>();
+        CommandHelp.of(route.scope(), route.command()).pages().stream()
+                .flatMap(page -> page.options().stream())
+                .forEach(option -> option.names().forEach(name -> declared.putIfAbsent(name, option)));
+        return declared;
     }
 
     private static String text(Object value) {

@@ -143,6 +143,13 @@ final class OpenApi {
             properties.put("words", words(route));
         }
         Map<String, Map<String, Object>> options = options(route);
+        CommandRoutes.options(route).forEach((name, option) -> {
+            Map<String, Object> schema = options.get(name.substring("--".length()));
+            if (schema != null && option.repeated()) {
+                schema.put("type", List.of("string", "array"));
+                schema.put("items", Map.of("type", "string"));
+            }
+        });
         if (!options.isEmpty()) {
             properties.put("options", Map.of("type", "object", "properties", options, "additionalProperties", false));
         }
@@ -189,10 +196,7 @@ final class OpenApi {
     /// By their names without dashes, in alphabetical order. Values are strings, because most types accept units.
     private static Map<String, Map<String, Object>> options(Route route) {
         Command command = route.command();
-        Map<String, Parameter> declared = new TreeMap<>();
-        CommandHelp.of(route.scope(), command).pages().stream()
-                .flatMap(page -> page.options().stream())
-                .forEach(option -> option.names().forEach(name -> declared.putIfAbsent(name, option)));
+        Map<String, Parameter> declared = CommandRoutes.options(route);
         Map<String, Map<String, Object>> options = new TreeMap<>();
         Stream.concat(command.flags().stream(), command.valued().stream()).forEach(name -> {
             Map<String, Object> schema = new LinkedHashMap<>();

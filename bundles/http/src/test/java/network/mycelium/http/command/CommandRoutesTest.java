@@ -47,6 +47,21 @@ class CommandRoutesTest {
     }
 
     @Test
+    void a_repeatable_option_takes_a_list_and_no_other_does() {
+        Command deploy = Command.named("deploy", "Deploy")
+                .option("--env|-e NAME=VALUE...", "A variable")
+                .option("--image IMAGE", "The image")
+                .runs(_ -> "");
+        var route = routes.find(List.of(CommandList.of("container", deploy)), "/container/deploy")
+                .orElseThrow();
+
+        assertThat(CommandRoutes.fromBody(route, "{\"options\": {\"env\": [\"A=1\", \"B=2\"]}}"))
+                .containsExactly("container", "deploy", "--env", "A=1", "--env", "B=2");
+        assertThatThrownBy(() -> CommandRoutes.fromBody(route, "{\"options\": {\"image\": [\"a\", \"b\"]}}"))
+                .hasMessage("Invalid image: only a repeatable option takes a list.");
+    }
+
+    @Test
     void what_the_command_does_not_take_is_named() {
         assertThatThrownBy(() -> CommandRoutes.fromQuery(log, Map.of("json", new String[] {""})))
                 .hasMessageContaining("has no option json");
