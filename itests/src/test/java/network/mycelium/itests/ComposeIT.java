@@ -137,12 +137,27 @@ class ComposeIT {
     }
 
     @Test
-    void the_options_of_docker_run_publish_a_port_and_seal_a_password() throws Exception {
-        network.deploy("site", "--image", "nginx", "-p", "8081:80", "-e", "DB_PASSWORD=one", "-e", "A=1");
+    void the_options_of_docker_run_publish_a_port_and_seal_the_variables() throws Exception {
+        network.deploy(
+                "site", "--image", "nginx", "-p", "8081:80", "-e", "DB_PASSWORD=one", "-e", "A=1", "-e", "B=tulip");
         network.awaitAnswer(new InetSocketAddress(network.host(0).address(), 8081), "/");
         network.deploy("site", "-e", "A=2");
-        awaitOutput("site", "echo $DB_PASSWORD $A", "one 2");
-        assertThat(secrets("site")).hasSize(1);
+        awaitOutput("site", "echo $DB_PASSWORD $A $B", "one 2 tulip");
+        var node = network.nodes.getFirst();
+        assertThat(node.send("network", "directives", "--json").ok().out())
+                .contains("nginx")
+                .doesNotContain("tulip");
+        assertThat(secrets("site.variables"))
+                .as("the current variables and those of a rollback")
+                .hasSize(2)
+                .allSatisfy(secret -> assertThat(
+                                network.container("secret", "remove", secret).err())
+                        .contains("has variables of site"));
+
+        String export = node.send("network", "export").ok().out();
+        Path edited = Files.writeString(temp.resolve("export.json"), export.replace("tulip", "daisy"));
+        node.send("network", "apply", edited.toString(), "--yes").ok();
+        awaitOutput("site", "echo $DB_PASSWORD $A $B", "one 2 daisy");
 
         Path front = Files.writeString(
                 temp.resolve("front.yaml"), "{kind: service, name: front, ports: [80], targets: [site]}");
@@ -151,10 +166,7 @@ class ComposeIT {
         Path state = Files.writeString(
                 temp.resolve("state.yaml"),
                 "name: state\ndeployments:\n  front: {kind: service, ports: [80], targets: [site]}\n");
-        network.nodes
-                .getFirst()
-                .send("network", "apply", state.toString(), "--yes")
-                .ok();
+        node.send("network", "apply", state.toString(), "--yes").ok();
         assertThat(services("front")).containsExactly("front");
 
         network.undeploy("site");

@@ -71,7 +71,7 @@ class RolesIT {
         founder = network.node(Role.OPERATOR);
         Path secret = Files.writeString(temp.resolve("secret"), SECRET);
         network.operate("container secret set word --file=" + secret);
-        vaultAddress = network.deploy("vault.back", "--secret=word", "--env=PASSWORD=" + VARIABLE);
+        vaultAddress = network.deploy("vault.back", "--secret=word", "--env=GREETING=" + VARIABLE);
         vault = "/proc/" + network.process("vault");
         sharedAddress = network.deploy("shared.open");
         importedAddress = network.export("shared.open");
@@ -101,7 +101,7 @@ class RolesIT {
                         "list the members and their labels",
                         role -> reads(role, "of-a-member", "network members --json")),
                 entry("read a secret", this::readsSecret),
-                entry("read another's password variable", this::readsVariable),
+                entry("read another's variables", this::readsVariable),
                 entry(
                         "read another's container log",
                         role -> reads(role, "vault was here", "container logs vault.back")),

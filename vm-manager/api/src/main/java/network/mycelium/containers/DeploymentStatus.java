@@ -10,7 +10,8 @@ public interface DeploymentStatus {
     /// `NAME` or `NAME.NAMESPACE`.
     String name();
 
-    /// The specification in effect, in JSON. After a rollback it is the earlier one.
+    /// The specification in effect, in JSON. After a rollback it is the earlier one. It has the containers' variables
+    /// if this node can read them.
     String document();
 
     /// Increases with each change that replaces the replicas.
@@ -33,7 +34,8 @@ public interface DeploymentStatus {
     /// @since 1.1
     List<ReplicaStatus> replicas();
 
-    /// The specification that was signed last. It differs from [#document] after a rollback.
+    /// The specification that was signed last. It differs from [#document] after a rollback, and names a secret in
+    /// place of the variables.
     ///
     /// @since 1.1
     String signedDocument();

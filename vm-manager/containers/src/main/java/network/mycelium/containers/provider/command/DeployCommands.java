@@ -29,6 +29,7 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.manifest.ManifestDeployer;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.compose.InlineValues;
+import network.mycelium.containers.provider.compose.translate.ExposedSecrets;
 import network.mycelium.containers.provider.compose.translate.VariableSealing;
 import network.mycelium.containers.provider.compose.translate.VolumeNames;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
@@ -123,7 +124,7 @@ public final class DeployCommands implements CommandGroup {
                 .details("""
                         The network spreads the replicas over the nodes, behind one service address.
                         An update changes the options that you give and keeps all others.
-                        Variables that look secret are stored as secrets.""")
+                        Variables are stored encrypted.""")
                 .option(
                         "--dry-run",
                         "Show the chosen nodes, a Compose file's translation or the changes of manifests, and change nothing")
@@ -212,11 +213,12 @@ public final class DeployCommands implements CommandGroup {
     }
 
     /// The fields that the options set, with their secret variables sealed.
-    private Map<String, Object> patch(Arguments a, InlineValues values) throws IOException {
+    private Map<String, Object> patch(Arguments a, InlineValues values, DeployWarnings warnings) throws IOException {
         NamespaceScope scope = NamespaceScope.of(a);
         Map<String, Object> given = DeploymentWords.fields(a);
         String instance = DeploymentDirectives.instance(given);
         scope.require(instance);
+        ExposedSecrets.in(given).forEach(warning -> warnings.add(warning + "."));
         // A limited caller must not read a file of this node as a disk.
         Map<String, Object> patch =
                 sealedPatch(scope.isLimited() ? given : VmOptions.withImportedDisk(a, given, engine, images), values);
@@ -235,6 +237,7 @@ public final class DeployCommands implements CommandGroup {
                 ? 0
                 : Math.clamp(Math.ceilDiv(a.duration("--wait").toMillis(), 1000), 0, Integer.MAX_VALUE);
         InlineValues values = stores.get();
+        var warnings = new DeployWarnings(a, out);
         String fields;
         if (a.has("--file")) {
             requireUnlimited(a);
@@ -245,11 +248,12 @@ public final class DeployCommands implements CommandGroup {
             if (files.isCompose()) {
                 return projects.deploy(a, files, seconds, out);
             }
-            fields = Json.write(VariableSealing.sealed(files.document(reader), values));
+            Map<String, Object> given = files.document(reader);
+            ExposedSecrets.in(given).forEach(warning -> warnings.add(warning + "."));
+            fields = Json.write(VariableSealing.sealed(given, values));
         } else {
-            fields = Json.write(patch(a, values));
+            fields = Json.write(patch(a, values, warnings));
         }
-        var warnings = new DeployWarnings(a, out);
         DeploymentRequest request = (a.has("--file") ? DeploymentRequest.of(fields) : DeploymentRequest.patch(fields))
                 .withForce(a.has("--force"))
                 .withNewDisk(a.has("--new-disk"))

@@ -197,7 +197,7 @@ public final class DeploymentDirectives {
     }
 
     /// An object keeps the parts that the changes omit, and loses those that they set to null.
-    private static Map<String, Object> merged(Map<String, Object> before, Map<String, Object> changes) {
+    public static Map<String, Object> merged(Map<String, Object> before, Map<String, Object> changes) {
         Map<String, Object> merged = new LinkedHashMap<>(before);
         changes.forEach((name, value) -> {
             if (value instanceof Map<?, ?> parts && merged.get(name) instanceof Map<?, ?> old) {

@@ -17,6 +17,7 @@ import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.deploy.SealedVariables.Sealing;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.identity.SealedStatements;
@@ -49,6 +50,7 @@ public final class DeploymentParts implements DesiredKind {
     private final Director director;
     private final DeploymentDirectives directing;
     private final MachineChanges machines;
+    private final SealedVariables variables;
     private final Preparation preparation;
 
     @Activate
@@ -90,6 +92,7 @@ public final class DeploymentParts implements DesiredKind {
         this.director = machines.director();
         this.directing = machines.directing();
         this.machines = machines;
+        this.variables = new SealedVariables(directing, machines.sealed());
         this.preparation = preparation;
     }
 
@@ -125,8 +128,12 @@ public final class DeploymentParts implements DesiredKind {
     @Override
     public Map<String, Map<String, Object>> present() {
         Map<String, Map<String, Object>> all = new TreeMap<>();
-        directing.all().forEach((instance, directive) -> all.put(instance, fields(directing.standing(directive))));
+        directing.all().forEach((instance, directive) -> all.put(instance, fields(directive)));
         return all;
+    }
+
+    private Map<String, Object> fields(Directive directive) {
+        return fields(variables.shown(directing.standing(directive)));
     }
 
     private static Map<String, Object> fields(Document document) {
@@ -138,7 +145,7 @@ public final class DeploymentParts implements DesiredKind {
     @Override
     public Change change(String part, Map<String, Object> fields) {
         Optional<Directive> read = Optional.ofNullable(directing.all().get(part));
-        Optional<Map<String, Object>> before = read.map(directive -> fields(directing.standing(directive)));
+        Optional<Map<String, Object>> before = read.map(this::fields);
         Map<String, Object> said = preparation.withDefaults(said(part, fields));
         before.ifPresent(old -> keepImage(said, old));
         before.ifPresent(old -> CompanionImages.keep(said, old));
@@ -154,7 +161,9 @@ public final class DeploymentParts implements DesiredKind {
             throw new IllegalArgumentException("%s: a deployment has no such field%s"
                     .formatted(unknown[0], unknown.length < 2 ? "" : " " + unknown[1]));
         }
-        Map<String, Object> after = fields(read.isPresent() ? checked(wanted) : wanted);
+        Sealing planned = variables.seal(wanted);
+        Document signed = read.isPresent() ? checked(planned.document()) : planned.document();
+        Map<String, Object> after = fields(variables.opened(new Sealing(signed, planned.added())));
         // Those of the image, which nobody said.
         before.map(old -> old.get(PORTS)).ifPresent(ports -> after.putIfAbsent(PORTS, ports));
         return new Change(before, Optional.of(after), new Deed() {
@@ -162,14 +171,24 @@ public final class DeploymentParts implements DesiredKind {
             public void run(boolean force) throws Exception {
                 // Computed again, because other deployments may have taken addresses meanwhile.
                 Document ready = preparation.prepare(directing.changed(said, true), directing);
-                MachineChanges.Change change = machines.check(ready, Optional.empty());
-                director.replace(read, directing.directive(machines.seal(change)), force);
+                Sealing sealing = variables.seal(ready);
+                MachineChanges.Change change = machines.check(sealing.document(), Optional.empty());
+                Directive directive = directing.directive(machines.seal(change));
+                Set<String> spare = variables.usedBy(part);
+                try {
+                    variables.publish(sealing, spare);
+                    director.replace(read, directive, force);
+                    // Also while it waits for further signatures.
+                    spare.removeAll(SealedVariables.usedBy(directive));
+                } finally {
+                    variables.release(spare);
+                }
                 machines.signed(change);
             }
 
             @Override
             public Optional<Directive> directive() {
-                return Optional.of(directing.directive(wanted));
+                return Optional.of(directing.directive(planned.document()));
             }
 
             @Override
@@ -222,9 +241,11 @@ public final class DeploymentParts implements DesiredKind {
     @Override
     public Change removal(String part) {
         Optional<Directive> read = Optional.ofNullable(directing.all().get(part));
-        return new Change(read.map(directive -> fields(directing.standing(directive))), Optional.empty(), force -> {
+        return new Change(read.map(this::fields), Optional.empty(), force -> {
             director.withdraw(read.orElseThrow());
-            machines.release(read.map(DeploymentDirectives::document).map(Document::deployment));
+            Deployment removed = DeploymentDirectives.document(read.get()).deployment();
+            variables.releaseAll(removed);
+            machines.release(Optional.of(removed));
         });
     }
 }

@@ -13,6 +13,11 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import network.mycelium.component.Directive;
+import network.mycelium.component.Director;
+import network.mycelium.containers.provider.deploy.SealedVariables;
+import network.mycelium.containers.provider.deploy.VariableProjections;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -45,6 +50,9 @@ public final class SecretCommands implements CommandGroup {
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
     volatile Statements statements;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
+    volatile Director director;
 
     @Override
     public CommandList commands() {
@@ -105,9 +113,25 @@ public final class SecretCommands implements CommandGroup {
                 .argument("NAME", "The value to remove")
                 .example("old-value")
                 .runs(a -> {
+                    requireUnused(a.text("NAME"));
                     new SecretService(store()).remove(SecretService.kind(kind), a.text("NAME"));
                     return told(kind, a.text("NAME"));
                 });
+    }
+
+    /// A generated secret is the only copy of its variables.
+    private void requireUnused(String name) {
+        if (!VariableProjections.isGenerated(name)) {
+            return;
+        }
+        for (Directive directive : NetworkIdentity.needed(director).directives()) {
+            if (Directed.document(directive).isPresent()
+                    && SealedVariables.usedBy(directive).contains(name)) {
+                throw new IllegalStateException(
+                        "%s has variables of %s. Change them with `deploy %2$s --env`; `undeploy %2$s` removes them."
+                                .formatted(name, directive.instance()));
+            }
+        }
     }
 
     private SealedStatements store() {
@@ -151,6 +175,7 @@ public final class SecretCommands implements CommandGroup {
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage(), e);
         }
+        requireUnused(name);
         var readers = new Readers(
                 arguments.get("--min-access", Access.class),
                 arguments.list("--roles", ""),

@@ -34,6 +34,9 @@ import network.mycelium.containers.provider.deploy.ImagePinning;
 import network.mycelium.containers.provider.deploy.MachineChanges;
 import network.mycelium.containers.provider.deploy.ReportedProblems;
 import network.mycelium.containers.provider.deploy.RolloutWait;
+import network.mycelium.containers.provider.deploy.SealedVariables;
+import network.mycelium.containers.provider.deploy.SealedVariables.Sealing;
+import network.mycelium.containers.provider.deploy.VariableProjections;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.image.ImageHolders;
 import network.mycelium.containers.provider.job.JobRuns;
@@ -42,6 +45,7 @@ import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.SealedStatements;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.support.loop.ControlLoop;
 import org.osgi.service.component.annotations.Activate;
@@ -60,14 +64,19 @@ public final class DeploymentService implements Deployments {
     private final InstanceStates states;
     private final DeploymentDirectives directives;
     private final MachineChanges machines;
+    private final SealedVariables variables;
     private final Services services;
     private final DocumentAdmission admission;
     private final JobRuns jobs;
     private final Statements statements;
     private final SealedStatements sealed;
     private final Set<ControlLoop> watches = ConcurrentHashMap.newKeySet();
+    /// By instance. Watches read all deployments twice a second, which must not decrypt them each time.
+    private final Map<String, OpenedDocument> opened = new ConcurrentHashMap<>();
     /// Guarded by this.
     private boolean closed;
+
+    private record OpenedDocument(Document signed, String text) {}
 
     @Activate
     public DeploymentService(
@@ -85,6 +94,7 @@ public final class DeploymentService implements Deployments {
         this.states = states;
         this.directives = new DeploymentDirectives(engine.addresses(), director, volumes::near);
         this.machines = new MachineChanges(director, directives, states, sealed);
+        this.variables = new SealedVariables(directives, sealed);
         this.services = services;
         this.admission = admission;
         this.jobs = jobs;
@@ -98,17 +108,23 @@ public final class DeploymentService implements Deployments {
         Optional<DiskOrder> order = diskOrder(request);
         ImagePinning pinning = pinning(request, true);
         var change = new AtomicReference<MachineChanges.Change>();
+        String instance = DeploymentDirectives.instance(fields);
+        Set<String> spare = variables.usedBy(instance);
         try {
             Directive signed = director.change(
-                    DeploymentDirectives.key(DeploymentDirectives.instance(fields)),
+                    DeploymentDirectives.key(instance),
                     _ -> {
-                        change.set(machines.check(wanted(fields, request, pinning), order));
+                        Sealing sealing = variables.seal(wanted(fields, request, pinning));
+                        change.set(machines.check(sealing.document(), order));
                         Document document = machines.seal(change.get());
                         VolumeKeys.prepare(document.deployment(), sealed);
-                        return directives.directive(document);
+                        Directive directive = directives.directive(document);
+                        variables.publish(sealing, spare);
+                        return directive;
                     },
                     request.isForced());
             Optional<String> pending = pending(signed);
+            spare.removeAll(SealedVariables.usedBy(signed));
             if (pending.isEmpty()) {
                 machines.signed(change.get());
             }
@@ -120,12 +136,16 @@ public final class DeploymentService implements Deployments {
         } catch (Exception e) {
             // An IdentityException: the callback has only one type parameter for all that it throws.
             throw new RefusedException(e.getMessage(), e);
+        } finally {
+            variables.release(spare);
         }
     }
 
     @Override
     public List<Candidate> explain(DeploymentRequest request) throws IOException {
-        Document wanted = wanted(Document.fieldsOf(request.document()), request, pinning(request, false));
+        Document wanted = variables
+                .seal(wanted(Document.fieldsOf(request.document()), request, pinning(request, false)))
+                .document();
         return director.explain(
                 directives.directive(machines.check(wanted, diskOrder(request)).document()));
     }
@@ -147,7 +167,13 @@ public final class DeploymentService implements Deployments {
     /// The current deployment with these fields changed, or these fields alone.
     private Document wanted(Map<String, Object> fields, DeploymentRequest request, ImagePinning pinning)
             throws IOException {
-        Document document = directives.changed(fields, !request.isPatch());
+        Directive before = request.isPatch() ? directives.all().get(DeploymentDirectives.instance(fields)) : null;
+        Document document = directives.changed(
+                before == null
+                        ? fields
+                        : DeploymentDirectives.merged(
+                                variables.opened(directives.standing(before)).fields(), fields),
+                true);
         document = directives.changed(admission.withDefaults(document.fields()), true);
         requireKnown(document);
         Document pinned = pinning.pinned(document, fields.containsKey("image"));
@@ -180,6 +206,7 @@ public final class DeploymentService implements Deployments {
     public Optional<String> delete(String name) throws RefusedException {
         Directive directive = directives.named(name);
         director.withdraw(directive.key());
+        variables.releaseAll(DeploymentDirectives.document(directive).deployment());
         try {
             machines.release(
                     Optional.of(DeploymentDirectives.document(directive).deployment()));
@@ -193,11 +220,18 @@ public final class DeploymentService implements Deployments {
         if (!statements.waits(DIRECTIVE, directive.key())) {
             return Optional.empty();
         }
+        var text = new StringBuilder(statements.told(DIRECTIVE, directive.key()));
+        Set<String> secrets = SealedVariables.usedBy(directive);
+        secrets.stream()
+                .filter(secret -> statements.waits(SealedStatements.SECRET, secret))
+                .forEach(secret -> text.append(" Its variables need `network approve secret %s`.".formatted(secret)));
         // A volume's key and the Raft store have proposals of their own.
-        boolean hasOthers =
-                statements.proposals().stream().anyMatch(one -> !one.key().startsWith(Directed.COMPONENT + "/"));
-        return Optional.of(statements.told(DIRECTIVE, directive.key())
-                + (hasOthers ? " It may also need others that `network proposals` lists." : ""));
+        if (statements.proposals().stream()
+                .map(Statement::key)
+                .anyMatch(key -> !key.startsWith(Directed.COMPONENT + "/") && !VariableProjections.isGenerated(key))) {
+            text.append(" It may also need others that `network proposals` lists.");
+        }
+        return Optional.of(text.toString());
     }
 
     private DeploymentChange change(Directive signed, Optional<String> pending, List<String> notes) {
@@ -215,7 +249,9 @@ public final class DeploymentService implements Deployments {
     public List<DeploymentStatus> list() {
         List<NodeReport> nodes = director.nodes();
         VolumeSizes sizes = VolumeSizes.of(states.copies());
-        return directives.all().values().stream()
+        Map<String, Directive> all = directives.all();
+        opened.keySet().retainAll(all.keySet());
+        return all.values().stream()
                 .map(directive -> status(directive, nodes, sizes))
                 .toList();
     }
@@ -226,7 +262,7 @@ public final class DeploymentService implements Deployments {
         long ready = RolloutWait.ready(deployment, services.of(deployment), 0);
         return new DeploymentSnapshot(
                 deployment.instance(),
-                document.text(),
+                shown(document),
                 deployment.revision(),
                 deployment.address(),
                 deployment.replicas() == Deployment.EVERYWHERE
@@ -247,6 +283,18 @@ public final class DeploymentService implements Deployments {
                         .toList(),
                 Directed.document(directive).orElseThrow(),
                 sizes.of(deployment));
+    }
+
+    private String shown(Document signed) {
+        OpenedDocument known = opened.get(signed.deployment().instance());
+        if (known != null && known.signed().equals(signed)) {
+            return known.text();
+        }
+        Document shown = variables.shown(signed);
+        if (!shown.equals(signed)) {
+            opened.put(signed.deployment().instance(), new OpenedDocument(signed, shown.text()));
+        }
+        return shown.text();
     }
 
     @Override

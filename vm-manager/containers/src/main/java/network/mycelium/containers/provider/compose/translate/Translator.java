@@ -114,6 +114,7 @@ public record Translator(ProjectFiles files, ValueNames values, VolumeNames volu
 
     private Document document(Draft draft) {
         Document document;
+        ExposedSecrets.in(draft.fields()).forEach(warning -> draft.findings.warn(draft.sourceOf(warning), warning));
         try {
             document = Document.of(VariableSealing.sealed(draft.fields(), values));
         } catch (FieldException e) {

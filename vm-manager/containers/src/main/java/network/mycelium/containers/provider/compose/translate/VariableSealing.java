@@ -11,7 +11,7 @@ import network.mycelium.containers.ContainerSecrets.Kind;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.SecretVariables;
 
-/// Turns the variables of a document that look secret into secrets, because every member can read a document.
+/// Turns each variable of a document that looks secret into a secret of its own, which no command shows again.
 public final class VariableSealing {
     private static final String ENVIRONMENT = "environment";
     private static final String SECRETS = "secrets";
