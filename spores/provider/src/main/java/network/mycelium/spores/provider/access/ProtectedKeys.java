@@ -35,7 +35,7 @@ public final class ProtectedKeys {
             }
             if (!inGroup
                     && write instanceof Put
-                    && AccessRules.ranges(RESTART).anyMatch(all -> SystemKeys.overlap(all, range))) {
+                    && AccessRules.ranges(RESTART + "/").anyMatch(all -> SystemKeys.overlap(all, range))) {
                 return Optional.of("only the group's members wait for a turn to restart");
             }
             if (SystemKeys.overlap(range, SystemKeys.ALL) && !isOwn(write, range, commit.session())) {

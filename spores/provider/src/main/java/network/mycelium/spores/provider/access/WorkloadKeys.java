@@ -2,13 +2,17 @@ package network.mycelium.spores.provider.access;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
+import network.mycelium.spores.Transaction.Condition.Unchanged;
 import network.mycelium.spores.Transaction.Operation;
 import network.mycelium.spores.Transaction.Operation.Delete;
 import network.mycelium.spores.Transaction.Operation.Put;
@@ -24,8 +28,9 @@ import network.mycelium.spores.core.store.SystemKeys;
 /// expire.
 ///
 /// @param caller its peer id
+/// @param keys its present and former peer ids
 /// @param standings of the caller, for the [#instances] of its transactions
-public record WorkloadKeys(String caller, Map<String, Standing> standings) {
+public record WorkloadKeys(String caller, Collection<PeerId> keys, Map<String, Standing> standings) {
     private static final Pattern INSTANCE = Pattern.compile("[^/_]*");
 
     private enum Kind {
@@ -88,15 +93,22 @@ public record WorkloadKeys(String caller, Map<String, Standing> standings) {
     /// @return why the caller may not, if so
     public Optional<String> denial(Store store, Commit commit) {
         return AccessRules.writes(commit.transaction())
-                .flatMap(write -> kind(write).flatMap(kind -> denial(store, commit.session(), kind, write)).stream())
+                .flatMap(write -> kind(write).flatMap(kind -> denial(store, commit, kind, write)).stream())
                 .findFirst();
     }
 
-    private Optional<String> denial(Store store, long session, Kind kind, Operation write) {
+    private Optional<String> denial(Store store, Commit commit, Kind kind, Operation write) {
+        long session = commit.session();
         if (!isUsual(session, kind, write)) {
             return Optional.of(operatorsOnly(kind));
         }
         String name = name(kind, write);
+        if (kind == Kind.SNAPSHOT) {
+            return isNew(commit.transaction(), write) || isOwnOrAbsent(store, kind.prefix + name)
+                    ? Optional.empty()
+                    : Optional.of(
+                            "only operators and the node that took the snapshot %s change its entry".formatted(name));
+        }
         Standing standing = standings.get(instance(name));
         // A node that the placement has just dropped must still save its last writes, and hand its volume over.
         boolean isPermitted = standing == Standing.SELECTED
@@ -105,9 +117,7 @@ public record WorkloadKeys(String caller, Map<String, Standing> standings) {
                     case VOLUME_LOCK -> write instanceof Delete;
                     case JOB, REPLICATED_VOLUME ->
                         standing == Standing.UNDEPLOYED || isNamedIn(store, kind.prefix + name);
-                    // An entry is signed, and a restore checks its signer.
-                    case SNAPSHOT -> true;
-                    case KUBERNETES, CONTROLLER_LOCK -> false;
+                    case KUBERNETES, CONTROLLER_LOCK, SNAPSHOT -> false;
                 };
         return isPermitted
                 ? Optional.empty()
@@ -129,8 +139,31 @@ public record WorkloadKeys(String caller, Map<String, Standing> standings) {
             case JOB -> isLasting || (isDeadline && write instanceof Delete);
             case NETWORK_VOLUME, REPLICATED_VOLUME -> isDeadline ? write instanceof Delete : isLasting;
             case VOLUME_LOCK -> !isLasting && (Election.belongsTo(key, session) || key.endsWith("/" + session));
-            case SNAPSHOT -> true;
+            case SNAPSHOT -> write instanceof Delete || (isLasting && !isDeadline);
         };
+    }
+
+    /// Whether a write takes place only if its key does not exist.
+    private static boolean isNew(Transaction transaction, Operation write) {
+        return write instanceof Put put
+                && transaction.conditions().contains(new Unchanged(put.key(), 0))
+                && !transaction.otherwise().contains(write);
+    }
+
+    private boolean isOwnOrAbsent(Store store, String key) {
+        return store.get(Range.of(key), 1).stream()
+                .allMatch(
+                        stored -> signer(stored.value()).filter(keys::contains).isPresent());
+    }
+
+    /// A libp2p envelope begins with its signer's public key. Those who read the entry check the signature.
+    private static Optional<PeerId> signer(byte[] envelope) {
+        try {
+            var in = new ProtoReader(envelope);
+            return in.next() == 1 ? Optional.of(PeerId.ofPublicKey(in.bytes())) : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
     }
 
     private static boolean isQueued(Store store, long session, String lock) {

@@ -1,11 +1,13 @@
 package network.mycelium.spores.provider.client;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Transaction.Operation.Get;
@@ -38,7 +40,12 @@ record Admission(String caller, Access access, boolean inGroup, WorkloadKeys wor
 
     /// Looks up the caller's standings now, so that the group's thread never waits for another component.
     static Admission of(
-            Request request, String caller, Access access, boolean inGroup, Function<String, Standing> standing) {
+            Request request,
+            String caller,
+            Collection<PeerId> keys,
+            Access access,
+            boolean inGroup,
+            Function<String, Standing> standing) {
         List<Command> commands = switch (request) {
             case Submit submit -> List.of(submit.command());
             case Batch batch -> batch.commands();
@@ -51,7 +58,7 @@ record Admission(String caller, Access access, boolean inGroup, WorkloadKeys wor
                         .forEach(instance -> standings.computeIfAbsent(instance, standing));
             }
         }
-        return new Admission(caller, access, inGroup, new WorkloadKeys(caller, standings));
+        return new Admission(caller, access, inGroup, new WorkloadKeys(caller, keys, standings));
     }
 
     /// Whether [#refusal] has anything to check.

@@ -2,6 +2,7 @@ package network.mycelium.spores.provider.client;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import network.mycelium.component.Director;
 import network.mycelium.identity.NetworkIdentity;
@@ -68,7 +69,10 @@ public final class GroupCoordination implements Coordination, GroupAdmin {
                         identity::isCloned,
                         (peer, instance) -> identity.member(peer)
                                 .map(member -> Standing.of(director, member, instance))
-                                .orElse(Standing.EXCLUDED)));
+                                .orElse(Standing.EXCLUDED),
+                        peer -> identity.member(peer)
+                                .map(member -> member.keys().toList())
+                                .orElse(List.of(peer))));
     }
 
     /// @param server answers others, and this node where it is a member

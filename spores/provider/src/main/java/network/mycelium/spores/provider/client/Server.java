@@ -86,6 +86,7 @@ final class Server implements ProtocolHandler, MetricSource {
     private final Function<PeerId, Access> access;
     private final Predicate<PeerId> cloned;
     private final BiFunction<PeerId, String, Standing> standing;
+    private final Function<PeerId, List<PeerId>> keys;
     private final CallerSlots slots = new CallerSlots(MAX_AT_ONCE, MAX_PER_CALLER, FOR_OPERATORS);
     private final LargeEntries large = new LargeEntries(TIMEOUT);
     private final RequestResponse<Request, Answer> rpc = new RequestResponse<>(
@@ -99,11 +100,14 @@ final class Server implements ProtocolHandler, MetricSource {
     /// @param access what a peer's certificate allows; RESTRICTED if it has none
     /// @param cloned whether two running nodes have a peer's key
     /// @param standing of a peer towards the instance of a deployment
+    /// @param keys the present and former peer ids of a peer
     Server(
             PrimaryGroup primary,
             Function<PeerId, Access> access,
             Predicate<PeerId> cloned,
-            BiFunction<PeerId, String, Standing> standing) {
+            BiFunction<PeerId, String, Standing> standing,
+            Function<PeerId, List<PeerId>> keys) {
+        this.keys = keys;
         this.standing = standing;
         this.primary = primary;
         this.access = access;
@@ -161,7 +165,13 @@ final class Server implements ProtocolHandler, MetricSource {
         String peer = caller.toString();
         boolean inGroup = has != Access.FULL
                 && status.configuration().members().stream().map(Peers::node).anyMatch(peer::equals);
-        var admission = Admission.of(request, peer, has, inGroup, instance -> standing.apply(caller, instance));
+        var admission = Admission.of(
+                request,
+                peer,
+                writes && has != Access.FULL ? keys.apply(caller) : List.of(),
+                has,
+                inGroup,
+                instance -> standing.apply(caller, instance));
         try {
             return request instanceof Submit(Commit commit)
                     ? commit(admission, List.of(commit), group.get()).getFirst()

@@ -55,7 +55,8 @@ class GroupCoordinationTest {
 
     /// On a node that need not be a member. Its requests are answered by all members.
     private Coordination on(int node) {
-        var server = new Server(group.seenBy(node), peer -> Access.STANDARD, _ -> false, (_, _) -> Standing.UNDEPLOYED);
+        var server = new Server(
+                group.seenBy(node), peer -> Access.STANDARD, _ -> false, (_, _) -> Standing.UNDEPLOYED, List::of);
         return new GroupCoordination(group.host(node), group.seenBy(node), server).within(LONG);
     }
 

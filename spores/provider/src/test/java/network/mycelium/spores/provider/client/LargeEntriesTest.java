@@ -58,7 +58,11 @@ class LargeEntriesTest {
     void a_small_write_waits_behind_only_one_of_several_large_ones(@TempDir Path folder) throws Exception {
         try (var group = new TestGroup(folder, 1)) {
             var server = new Server(
-                    group.seenBy(group.leader()), _ -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED);
+                    group.seenBy(group.leader()),
+                    _ -> Access.FULL,
+                    _ -> false,
+                    (_, _) -> Standing.UNDEPLOYED,
+                    List::of);
             long session = submit(server, new Open(600_000));
             long before = submit(server, put(session, 1, 1));
             var resume = new CompletableFuture<Boolean>();

@@ -83,7 +83,8 @@ class ServerTest {
                     return Access.RESTRICTED;
                 },
                 _ -> false,
-                (_, _) -> Standing.UNDEPLOYED);
+                (_, _) -> Standing.UNDEPLOYED,
+                List::of);
         group.host(1).handle(Server.PROTOCOL, server);
     }
 
@@ -203,7 +204,8 @@ class ServerTest {
 
     @Test
     void a_node_that_has_no_part_in_the_group_says_so() throws Exception {
-        var outside = new Server(group.seenBy(READER), peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED);
+        var outside = new Server(
+                group.seenBy(READER), peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED, List::of);
         assertThat(outside.answer(TestGroup.id(1), new Inspect(true)))
                 .isInstanceOfSatisfying(
                         Elsewhere.class,
@@ -268,7 +270,7 @@ class ServerTest {
         var store = new Store(Store.Limits.DEFAULT);
         store.apply(new Open(1_000));
         store.apply(new Commit(1, 1, 1, Transaction.of(new Put("a", new byte[1 << 20], false))));
-        var admission = new Admission("peer", Access.FULL, false, new WorkloadKeys("peer", Map.of()));
+        var admission = new Admission("peer", Access.FULL, false, new WorkloadKeys("peer", List.of(), Map.of()));
         Transaction read = Transaction.of(new Get(Range.of("a"), 1));
         for (int number = 2; number < 65; number++) {
             var commit = new Commit(1, number, 1, read);

@@ -1,6 +1,7 @@
 package network.mycelium.spores.provider.client;
 
 import java.time.Duration;
+import java.util.List;
 import network.mycelium.libp2p.Host;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.Coordination;
@@ -17,13 +18,16 @@ public final class TestClients {
         return new GroupCoordination(
                 group.host(node),
                 group.seenBy(node),
-                new Server(group.seenBy(node), peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED));
+                new Server(
+                        group.seenBy(node), peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED, List::of));
     }
 
     /// The service on any host. All nodes are operators'.
     public static GroupCoordination on(Host host, PrimaryGroup group) {
         return new GroupCoordination(
-                host, group, new Server(group, peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED));
+                host,
+                group,
+                new Server(group, peer -> Access.FULL, _ -> false, (_, _) -> Standing.UNDEPLOYED, List::of));
     }
 
     /// On all members, and on a node that is none; with a time-out that suits a busy machine.

@@ -3,7 +3,10 @@ package network.mycelium.spores.provider.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
+import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
@@ -23,6 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class WorkloadKeysTest {
     private static final long SESSION = 1;
+    private static final byte[] KEY = {1};
+    private static final byte[] FORMER_KEY = {2};
     private static final byte[] VALUE = new byte[1];
 
     private final Store store = new Store(Store.Limits.DEFAULT);
@@ -35,7 +40,12 @@ class WorkloadKeysTest {
     private boolean permits(Access access, Standing standing, Transaction transaction) {
         var request = new Submit(new Commit(SESSION, number + 1, 1, transaction));
         Admission admission = Admission.of(
-                request, "ash", access, false, instance -> instance.equals("db.shop") ? standing : Standing.UNDEPLOYED);
+                request,
+                "ash",
+                List.of(PeerId.ofPublicKey(KEY), PeerId.ofPublicKey(FORMER_KEY)),
+                access,
+                false,
+                instance -> instance.equals("db.shop") ? standing : Standing.UNDEPLOYED);
         return admission.refusal(store, request).isEmpty();
     }
 
@@ -47,6 +57,8 @@ class WorkloadKeysTest {
         return switch (act) {
             case "put" -> Transaction.of(new Put(key, VALUE, false));
             case "put otherwise" -> Transaction.when(new Unchanged("a", 7)).otherwise(new Put(key, VALUE, false));
+            case "create" -> Transaction.when(new Unchanged(key, 0)).then(new Put(key, VALUE, false));
+            case "replace" -> Transaction.when(new Unchanged(key, 0)).otherwise(new Put(key, VALUE, false));
             case "bind" -> Transaction.of(new Put(key, VALUE, true));
             case "expire" -> Transaction.of(Expiry.of(key, Instant.EPOCH));
             case "delete" -> Transaction.of(new Delete(Range.of(key)));
@@ -78,11 +90,15 @@ class WorkloadKeysTest {
             expire        | containers/replicated/db.shop_data   | false | false | false
             delete        | containers/replicated/db.shop_data   | false | false | false
             put           | containers/snapshots/db.shop_data/a  | true  | true  | true
+            bind          | containers/snapshots/db.shop_data/a  | false | false | false
+            expire        | containers/snapshots/db.shop_data/a  | false | false | false
             delete prefix | containers/snapshots/                | false | false | false
             put           | kubernetes/pods/default/db.shop      | false | false | false
             delete        | kubernetes/pods/default/db.shop      | false | false | false
             lock          | kubernetes-signer/workloads          | false | false | false
             lock          | spores/restart                       | false | false | false
+            lock          | spores/restarts                      | true  | true  | true
+            put           | spores/restart-notes                 | true  | true  | true
             put           | containers/mine                      | true  | true  | true
             delete prefix | app/                                 | true  | true  | true
             """)
@@ -93,6 +109,23 @@ class WorkloadKeysTest {
         assertThat(Stream.of(Standing.values()).map(standing -> permits(Access.STANDARD, standing, transaction)))
                 .containsExactly(selected, excluded, undeployed);
         assertThat(permits(Access.FULL, Standing.EXCLUDED, transaction)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, true", "3, false"})
+    void only_its_signer_and_operators_change_the_entry_of_a_snapshot(byte signer, boolean isOwn) {
+        String key = "containers/snapshots/db.shop_data/a";
+        byte[] envelope = new ProtoWriter().bytes(1, new byte[] {signer}).toBytes();
+        apply(Transaction.of(new Put(key, envelope, false)));
+
+        for (String act : List.of("delete", "put", "replace")) {
+            assertThat(permits(Access.STANDARD, Standing.SELECTED, act(act, key)))
+                    .as(act)
+                    .isEqualTo(isOwn);
+            assertThat(permits(Access.FULL, Standing.EXCLUDED, act(act, key))).isTrue();
+        }
+        assertThat(permits(Access.STANDARD, Standing.EXCLUDED, act("create", key)))
+                .isTrue();
     }
 
     @ParameterizedTest

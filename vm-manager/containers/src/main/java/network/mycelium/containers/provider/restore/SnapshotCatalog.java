@@ -63,6 +63,9 @@ public record SnapshotCatalog(Supplier<Coordination> service, Envelopes envelope
         try {
             return call.on(coordination);
         } catch (CoordinationException e) {
+            if (e.kind() == CoordinationException.Kind.DENIED) {
+                throw new IOException("The list of snapshots is unchanged: " + e.getMessage(), e);
+            }
             throw new IOException("The primary spore, which lists the snapshots, is unavailable: " + e.getMessage(), e);
         }
     }
