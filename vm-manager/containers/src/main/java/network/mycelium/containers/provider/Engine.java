@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import network.mycelium.component.Director;
 import network.mycelium.containers.core.ServiceAddresses;
 import network.mycelium.containers.images.ImageSettings;
 import network.mycelium.containers.images.Images;
@@ -26,6 +27,7 @@ import network.mycelium.containers.images.trust.ImagePolicy;
 import network.mycelium.containers.network.bridge.NetworkSettings;
 import network.mycelium.containers.network.bridge.NodeNetwork;
 import network.mycelium.containers.network.bridge.Subnet;
+import network.mycelium.containers.provider.directive.NodeSelection;
 import network.mycelium.containers.provider.namespace.Tenants;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.Runtime;
@@ -266,6 +268,10 @@ public final class Engine {
         return identity.member(PeerId.parse(peer))
                 .filter(member -> member.access().compareTo(least) >= 0)
                 .isPresent();
+    }
+
+    public NodeSelection selection(Director director) {
+        return new NodeSelection(director, identity);
     }
 
     public Logins logins() {

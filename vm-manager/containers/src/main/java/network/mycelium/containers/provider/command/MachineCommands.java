@@ -20,6 +20,7 @@ import network.mycelium.containers.provider.deploy.RolloutWait;
 import network.mycelium.containers.provider.deploy.SnapshotOrders;
 import network.mycelium.containers.provider.deploy.VmMigration;
 import network.mycelium.containers.provider.deploy.VmPower;
+import network.mycelium.containers.provider.directive.NodeSelection;
 import network.mycelium.containers.provider.machine.MachineNetwork;
 import network.mycelium.containers.provider.remote.Reach;
 import network.mycelium.containers.provider.remote.Request;
@@ -56,6 +57,7 @@ public final class MachineCommands implements CommandGroup {
     private final DiskOrders disks;
     private final VmPower power;
     private final MachineNetwork network;
+    private final NodeSelection selection;
 
     @Activate
     public MachineCommands(
@@ -69,6 +71,7 @@ public final class MachineCommands implements CommandGroup {
             @Reference SealedStatements sealed,
             @Reference MachineNetwork network) {
         this.network = network;
+        this.selection = engine.selection(director);
         this.directing = new DeploymentDirectives(engine.addresses(), director);
         this.director = director;
         this.places = places;
@@ -224,7 +227,8 @@ public final class MachineCommands implements CommandGroup {
 
     private Object console(Arguments a, PrintStream out) throws Exception {
         ReplicaLocator.Place place = places.of(a.text(VM)).getFirst();
-        reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), out, out, new Window()));
+        var lines = new WithoutCarriageReturns(out);
+        reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), lines, lines, new Window()));
         return null;
     }
 
@@ -233,13 +237,14 @@ public final class MachineCommands implements CommandGroup {
         if (directive.count() == 0) {
             return "%s is stopped, and will start %s.".formatted(a.text(VM), how);
         }
-        new RolloutWait(director, services::of, DeployCommands.progress(a, out), System::nanoTime)
+        new RolloutWait(director, services::of, selection::excludes, DeployCommands.progress(a, out), System::nanoTime)
                 .until(DeploymentDirectives.document(directive).deployment(), directive, RESTART_SECONDS);
         return "%s runs %s.".formatted(a.text(VM), how);
     }
 
     private String migrate(Arguments a, PrintStream out) throws Exception {
-        var migration = new VmMigration(changes, places, reach::order, this::sign, a.has("--json") ? null : out);
+        var migration = new VmMigration(
+                changes, places, selection::excludes, reach::order, this::sign, a.has("--json") ? null : out);
         return "%s runs on %s.".formatted(a.text(VM), migration.move(a.text(VM), a.option("NODE", "")));
     }
 

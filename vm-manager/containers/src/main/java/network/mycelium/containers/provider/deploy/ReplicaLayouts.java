@@ -61,6 +61,12 @@ final class ReplicaLayouts {
         return new State(kind(deployment), List.of(), Optional.of(SharedVolumes.data(deployment)));
     }
 
+    /// Whether a replica stays with its data on a node that is no longer selected.
+    static boolean isPinned(Deployment deployment) {
+        State.Kind kind = kind(deployment);
+        return kind == State.Kind.PER_REPLICA || kind == State.Kind.REPLICATED;
+    }
+
     private static State.Kind kind(Deployment deployment) {
         if (deployment.hasCopy()) {
             return State.Kind.REPLICATED;

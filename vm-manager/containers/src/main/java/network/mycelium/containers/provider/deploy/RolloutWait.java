@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
@@ -18,11 +20,13 @@ import network.mycelium.support.deadline.Polling;
 
 /// Waits until a deployment serves, and tells how far it is.
 ///
+/// @param excludes whether a directive rules out the node with a peer id
 /// @param progress receives each new state
 /// @param nanos a clock, as [System#nanoTime]
 public record RolloutWait(
         Director director,
         Function<Deployment, Optional<ServiceView>> services,
+        BiPredicate<Directive, String> excludes,
         Consumer<String> progress,
         LongSupplier nanos) {
     private static final Duration FIRST_POLL = Duration.ofMillis(50);
@@ -44,7 +48,7 @@ public record RolloutWait(
         String said = "";
         var polling = new Polling(FIRST_POLL, LAST_POLL);
         while (true) {
-            long serving = serving(deployment);
+            long serving = serving(deployment, directive);
             int wanted = wanted(deployment);
             if (serving >= wanted && wanted > 0) {
                 return;
@@ -130,15 +134,25 @@ public record RolloutWait(
                 .sum();
     }
 
-    private long serving(Deployment deployment) {
-        return ready(deployment, services.apply(deployment), deployment.revision());
+    /// A change of placement keeps the revision, so the replicas that are about to move are told by their nodes.
+    private long serving(Deployment deployment, Directive directive) {
+        boolean isPinned = ReplicaLayouts.isPinned(deployment);
+        return ready(
+                deployment,
+                services.apply(deployment),
+                replica -> replica.revision() >= deployment.revision()
+                        && (isPinned || !excludes.test(directive, replica.node())));
     }
 
     /// How many replicas serve, of this revision or a later one. The containers of one replica count once.
     public static long ready(Deployment deployment, Optional<ServiceView> service, long revision) {
+        return ready(deployment, service, replica -> replica.revision() >= revision);
+    }
+
+    private static long ready(Deployment deployment, Optional<ServiceView> service, Predicate<Replica> counts) {
         return service.stream()
                 .flatMap(view -> view.replicas().stream())
-                .filter(replica -> replica.serving() && replica.revision() >= revision)
+                .filter(replica -> replica.serving() && counts.test(replica))
                 .map(replica -> identity(deployment, replica))
                 .distinct()
                 .count();

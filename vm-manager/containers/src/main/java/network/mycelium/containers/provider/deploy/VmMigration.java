@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import network.mycelium.component.Directive;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.state.StateBinding;
 import network.mycelium.containers.core.document.Document;
@@ -16,14 +18,23 @@ import network.mycelium.containers.runtime.RuntimeFault;
 
 /// Live-migrates a VM. Its node replicates it to the target and hands it over; this starts that and follows it.
 ///
+/// @param excludes whether a directive rules out the node with a peer id
 /// @param out receives progress; null for none
 public record VmMigration(
-        MachineChanges changes, ReplicaLocator places, Asking asking, Signing signing, PrintStream out) {
+        MachineChanges changes,
+        ReplicaLocator places,
+        BiPredicate<Directive, String> excludes,
+        Asking asking,
+        Signing signing,
+        PrintStream out) {
     /// To copy the memory and the disk.
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /// For the director to place the VM on the target.
     private static final Duration PLACEMENT = Duration.ofSeconds(30);
+
+    /// In the refusal of a target that the VM's node does not take for available.
+    private static final String UNAVAILABLE = "is unreachable, in maintenance, or not selected";
 
     private static final Duration POLL = Duration.ofMillis(250);
 
@@ -49,9 +60,34 @@ public record VmMigration(
                 pause(deadline, instance, "it has not resumed");
             }
         }
-        order(from, instance, target);
+        begin(from, instance, target);
         await(instance, from, target, deadline);
         return places.name(target);
+    }
+
+    /// The VM's node may learn later than this one that the target is back, as from maintenance.
+    private void begin(String from, String instance, String target) throws InterruptedException {
+        long deadline = System.nanoTime() + PLACEMENT.toNanos();
+        while (true) {
+            try {
+                order(from, instance, target);
+                return;
+            } catch (IllegalStateException e) {
+                if (!e.getMessage().contains(UNAVAILABLE)
+                        || !isAvailable(instance, target)
+                        || System.nanoTime() - deadline > 0) {
+                    throw e;
+                }
+            }
+            Thread.sleep(POLL);
+        }
+    }
+
+    private boolean isAvailable(String instance, String target) {
+        return !excludes.test(changes.directing().named(instance), target)
+                && living().stream()
+                        .anyMatch(node ->
+                                node.peer().equals(target) && node.maintenance().isEmpty());
     }
 
     /// @param target empty cancels the migration

@@ -112,9 +112,7 @@ final class LocalWork {
 
     /// Callers also ask the node on which a replica waits to start.
     private static RuntimeFault missing(String name) {
-        return new RuntimeFault(
-                "There is no container %s on this node. If it has not started, `container services` says why"
-                        .formatted(name));
+        return new RuntimeFault("%s has no running container. `container services` says why".formatted(name));
     }
 
     /// Reads a container's log as it comes, and those of all that take its place here.

@@ -21,6 +21,7 @@ import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.core.mirror.CopyNodes;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.directive.NodeSelection;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -97,11 +98,7 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
     }
 
     private Collection<String> roles(Member member) {
-        return director.nodes().stream()
-                .filter(node -> node.peer().equals(member.peer().toString()))
-                .<Collection<String>>map(NodeReport::roles)
-                .findFirst()
-                .orElse(member.roles());
+        return new NodeSelection(director, identity).roles(member);
     }
 
     private static boolean selects(Directive.Selector selector, Member member, Collection<String> roles) {

@@ -12,6 +12,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.RolloutWait;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.directive.NodeSelection;
 import network.mycelium.containers.provider.image.ImageHolders;
 import network.mycelium.containers.provider.job.JobRuns;
 import network.mycelium.containers.provider.serve.Services;
@@ -49,7 +50,8 @@ record SignedChange(
             jobs.awaitDeployed(deployment, timeout, progress);
         } else if (deployment.replicas() != 0) {
             int seconds = Math.clamp(Math.ceilDiv(TimeUnit.MILLISECONDS.convert(timeout), 1000), 0, Integer.MAX_VALUE);
-            new RolloutWait(holders.director(), services::of, progress, System::nanoTime)
+            NodeSelection selection = holders.engine().selection(holders.director());
+            new RolloutWait(holders.director(), services::of, selection::excludes, progress, System::nanoTime)
                     .until(deployment, directive, seconds);
         }
     }

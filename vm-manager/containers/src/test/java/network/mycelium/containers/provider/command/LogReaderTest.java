@@ -80,8 +80,7 @@ class LogReaderTest {
                 .containsExactly(
                         "web-1  a",
                         "web-1  b",
-                        "web-2  (no log: There is no container web-2 on this node."
-                                + " If it has not started, `container services` says why)");
+                        "web-2  (no log: web-2 has no running container. `container services` says why)");
         assertThatThrownBy(() -> read(false, "web-2")).isInstanceOf(RuntimeFault.class);
     }
 }

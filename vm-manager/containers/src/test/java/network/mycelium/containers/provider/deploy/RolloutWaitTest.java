@@ -52,7 +52,7 @@ class RolloutWaitTest {
                             "A", "oak", alive, Optional.empty(), Set.of(), Map.of(), List.copyOf(running), 0))));
     private final DeploymentDirectives directing =
             new DeploymentDirectives(ServiceAddresses.of("10.96.0.0/16"), director);
-    private final Document document =
+    private Document document =
             directing.changed(Map.of("name", "web", "image", "a", "replicas", 2, "revision", 1), false);
 
     private void until(Directive directive, int seconds) throws InterruptedException {
@@ -66,7 +66,12 @@ class RolloutWaitTest {
                 Access.ALL,
                 2,
                 replicas);
-        new RolloutWait(director, any -> Optional.of(view), told::add, () -> looks.incrementAndGet() * step)
+        new RolloutWait(
+                        director,
+                        any -> Optional.of(view),
+                        (_, node) -> node.equals("excluded"),
+                        told::add,
+                        () -> looks.incrementAndGet() * step)
                 .until(web, directive, seconds);
     }
 
@@ -76,6 +81,23 @@ class RolloutWaitTest {
         replicas.add(Replica.elsewhere("web-2", "B", 1));
         until(directing.directive(document), 50);
         assertThat(String.join("\n", told)).isEmpty();
+    }
+
+    @Test
+    void a_replica_on_a_node_that_the_new_placement_excludes_does_not_count() {
+        replicas.add(Replica.elsewhere("web-1", "A", 1));
+        replicas.add(Replica.elsewhere("web-2", "excluded", 1));
+
+        assertThatThrownBy(() -> until(directing.directive(document), 3)).hasMessageContaining("1 of 2 replicas");
+    }
+
+    @Test
+    void a_replica_that_its_volume_pins_counts_on_any_node() throws InterruptedException {
+        var volume = Map.of("source", "data", "target", "/data");
+        document = document.with("replicas", 1).with("volumes", List.of(volume));
+        replicas.add(Replica.elsewhere("web-1", "excluded", 1));
+
+        until(directing.directive(document), 3);
     }
 
     @Test

@@ -3,6 +3,7 @@ package network.mycelium.containers.provider.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +17,21 @@ class VmMigrationTest {
     private MachineNetworkFake network;
     private boolean runs = true;
     private boolean isCancelled;
+    private boolean isExcluded;
+    private int refusals;
     private String target = "";
 
     private VmMigration migration(boolean isReplicated) {
         network = new MachineNetworkFake(isReplicated);
-        return new VmMigration(network.changes, network.known.places, this::answer, network::sign, null);
+        return new VmMigration(
+                network.changes, network.known.places, (_, _) -> isExcluded, this::answer, network::sign, null);
     }
 
     /// The VM arrives after its node was asked once how far it is.
-    private Object answer(String node, String deployment, String... order) {
+    private Object answer(String node, String deployment, String... order) throws IOException {
+        if (order[0].equals("move") && refusals-- > 0) {
+            throw new IOException("elm is unreachable, in maintenance, or not selected by containers/web");
+        }
         if (order[0].equals("move")) {
             moves.add(node + " to " + order[1]);
             target = isCancelled ? "" : order[1];
@@ -57,6 +64,16 @@ class VmMigrationTest {
                 .singleElement()
                 .matches(Deployment::hasOwnFence)
                 .matches(vm -> !vm.hasCopy());
+    }
+
+    @Test
+    void the_node_of_the_vm_gets_time_to_learn_that_a_maintenance_has_ended() throws Exception {
+        refusals = 1;
+        assertThat(migration(true).move("web", "elm")).isEqualTo("elm");
+
+        refusals = 1;
+        isExcluded = true;
+        assertThatThrownBy(() -> migration(true).move("web", "elm")).hasMessageContaining("not selected");
     }
 
     @Test

@@ -260,7 +260,7 @@ class ReachTest {
     void a_forwarded_port_requires_full_access_and_is_on_record() {
         String node = there.id().toString();
         assertThatThrownBy(() -> reach.run(node, Request.forward("db", 5432), Streams.to(out)))
-                .hasMessageContaining("There is no container db on this node");
+                .hasMessageContaining("db has no running container");
         access = Access.STANDARD;
         assertThatThrownBy(() -> reach.run(node, Request.forward("web", 80), Streams.to(out)))
                 .hasMessageContaining("requires full access");
@@ -272,7 +272,7 @@ class ReachTest {
     void who_may_not_and_what_is_not_there_is_said() {
         assertThatThrownBy(() -> run("db", Optional.empty(), InputStream.nullInputStream(), "ls"))
                 .isInstanceOf(RuntimeFault.class)
-                .hasMessageContaining("There is no container db on this node");
+                .hasMessageContaining("db has no running container");
         access = Access.STANDARD;
         assertThatThrownBy(() -> run("web", Optional.empty(), InputStream.nullInputStream(), "ls"))
                 .isInstanceOf(RuntimeFault.class)
