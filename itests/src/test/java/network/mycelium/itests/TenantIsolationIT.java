@@ -143,14 +143,76 @@ class TenantIsolationIT {
         founder.await("the container").until(() -> !network.holders("web.beta").isEmpty());
         founder.await("health").until(() -> !health().contains(NOT_LOADED));
 
+        serveOnAllAddresses(0);
         Files.writeString(refused, "table");
         host.run("nft", "flush", "ruleset");
         founder.await("failing health").until(() -> health().contains(NOT_LOADED));
         assertThat(founder.send("node", "health").exit()).isNotZero();
+        assertReaches("shop.alpha");
+        String connect = "nc -w 2 %s %d -e true || echo closed".formatted(host.address(), PORT);
+        assertThat(network.container("exec", "web.beta", "--", "sh", "-c", connect)
+                        .ok()
+                        .out())
+                .contains("closed");
         Files.delete(refused);
         founder.await("health")
                 .untilAsserted(() -> founder.send("node", "health").ok());
         assertThat(ruleset()).contains("chain through", "chain confined");
+    }
+
+    @Test
+    void a_restarted_node_adopts_no_container_of_a_tenant_without_its_rules() throws Exception {
+        network.push("busybox");
+        Host host = network.host(0);
+        Path refused = refusingNft(host);
+        for (String name : List.of("web.beta", "plain")) {
+            network.deploy(name, "--image", "busybox", "--command", "sleep", "--command", "1000000");
+        }
+        List<String> plain = network.containers("plain", 0);
+        List<String> tenants = network.containers("web", 0);
+        assertThat(tenants).hasSize(1);
+
+        founder.kill();
+        host.run("sh", "-ec", "nft delete $(nft list tables | grep tenants)");
+        Files.writeString(refused, "chain confined");
+        network.bootAgain(0);
+
+        founder = network.nodes.getFirst();
+        founder.await("the end of the tenant's container")
+                .until(() -> !network.containers("web", 0).containsAll(tenants));
+        founder.await("the ordinary container")
+                .until(() -> !network.holders("plain").isEmpty());
+        assertThat(network.containers("plain", 0)).isEqualTo(plain);
+        assertThat(network.holders("web.beta")).isEmpty();
+    }
+
+    @Test
+    void a_deployment_of_a_tenant_waits_while_its_node_lacks_the_statement_of_its_namespace() throws Exception {
+        network.push("busybox");
+        network.deploy("web.beta", "--image", "busybox", "--command", "sleep", "--command", "1000000");
+        network.container("scale", "web.beta", "0").ok();
+        founder.await("the stop").until(() -> network.holders("web.beta").isEmpty());
+
+        // Replaces the statement by one that expires.
+        founder.send("eval", """
+                        second = (((bundle 0) loadClass java.time.Duration) ofSeconds 1)
+                        (service (servicereference network.mycelium.identity.Statements)) publish namespace beta ('' getBytes) $second""").ok();
+        founder.await("failing health").until(() -> health().contains("the tenant beta has deployments"));
+        network.container("scale", "web.beta", "1").ok();
+
+        founder.await("the wait")
+                .untilAsserted(() -> assertThat(
+                                network.container("services", "web.beta").out())
+                        .contains("waits for `container namespace set beta`"));
+        assertThat(network.holders("web.beta")).isEmpty();
+        network.container("namespace", "set", "beta").ok();
+        founder.await("the container").until(() -> !network.holders("web.beta").isEmpty());
+
+        network.container("namespace", "remove", "beta").ok();
+        network.container("scale", "web.beta", "0").ok();
+        founder.await("the stop").until(() -> network.holders("web.beta").isEmpty());
+        network.container("scale", "web.beta", "1").ok();
+        founder.await("the container").until(() -> !network.holders("web.beta").isEmpty());
     }
 
     @Test

@@ -12,6 +12,7 @@ import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Driver;
 import network.mycelium.containers.core.Job;
+import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.deploy.DocumentAdmission;
@@ -91,8 +92,11 @@ public final class Admission implements DocumentAdmission {
             // A node of an earlier version does not know jobs, and would restart the program forever.
             all.putIfAbsent("restart", "never");
         }
-        boolean isTenant = fields.get("namespace") instanceof String namespace
-                && tenants.quota(namespace).isPresent();
+        all.remove(Document.TENANT);
+        if (fields.get("namespace") instanceof String namespace) {
+            tenants.since(namespace).ifPresent(since -> all.put(Document.TENANT, since));
+        }
+        boolean isTenant = all.containsKey(Document.TENANT);
         boolean isContainer = !fields.containsKey("machine")
                 && !"service".equals(fields.get("kind"))
                 && Driver.CONTAINER.equals(fields.getOrDefault("driver", Driver.CONTAINER));

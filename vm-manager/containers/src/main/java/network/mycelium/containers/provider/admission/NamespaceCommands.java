@@ -6,6 +6,7 @@ import static network.mycelium.node.command.ValueType.decimal;
 import static network.mycelium.node.command.ValueType.integer;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -141,6 +142,9 @@ public final class NamespaceCommands implements CommandGroup {
             throw new UsageException("A tenant's name needs a letter, because NAME.0 also names a stateful replica.");
         }
         Optional<Statement> read = statements.find(Tenants.KIND, name);
+        if (!tenants.names().contains(name)) {
+            requireLater(name);
+        }
         Quota before = tenants.quota(name).orElse(Quota.UNLIMITED);
         Map<Resource, Long> limits = new HashMap<>(before.limits());
         limit(a, "--memory", Resource.MEMORY, a::size, limits);
@@ -168,6 +172,17 @@ public final class NamespaceCommands implements CommandGroup {
         }
         statements.publish(Tenants.KIND, name, quota.toBytes(), FOREVER, read);
         return statements.told(Tenants.KIND, name);
+    }
+
+    /// Nodes tell by the times of the statements whether a deployment was signed before or after a removal.
+    private void requireLater(String name) {
+        Instant last =
+                statements.find(Tenants.KIND, name).map(Statement::issued).orElse(Instant.EPOCH);
+        if (!Instant.now().isAfter(last)) {
+            throw new IllegalStateException(
+                    "The last change of %s is dated %s, which is ahead of this node's clock. Correct the clock, or wait."
+                            .formatted(name, last));
+        }
     }
 
     private static void limit(
@@ -202,10 +217,12 @@ public final class NamespaceCommands implements CommandGroup {
     }
 
     private String remove(String name) throws IdentityException {
-        if (tenants.quota(name).isEmpty()) {
+        if (!tenants.names().contains(name)) {
             throw new IllegalArgumentException("%s is not a tenant. See `container namespaces`.".formatted(name));
         }
-        statements.publish(Tenants.KIND, name, new byte[0], Duration.ofSeconds(1));
+        requireLater(name);
+        // It stays, because without any statement the deployments of a former tenant would wait for one.
+        statements.publish(Tenants.KIND, name, new byte[0], FOREVER);
         return statements.told(Tenants.KIND, name);
     }
 }

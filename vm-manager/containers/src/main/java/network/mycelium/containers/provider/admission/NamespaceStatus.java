@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.mycelium.containers.provider.namespace.Quota;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
 import network.mycelium.containers.provider.namespace.QuotaLedger;
@@ -41,14 +42,19 @@ public final class NamespaceStatus implements HealthCheck, MetricSource, Stateme
     @Override
     public Finding look() {
         Set<String> names = tenants.names();
+        Stream<Problem> awaited = tenants.awaited().stream()
+                .map(name -> new Problem(
+                        "the tenant %s has deployments, but this node lacks its quota, so they do not start"
+                                .formatted(name),
+                        "if that lasts, see `network fallen`, or repeat `container namespace set %s`".formatted(name)));
+        Stream<Problem> exceeded = names.stream()
+                .flatMap(name -> admission.ledger(name).stream())
+                .flatMap(ledger -> ledger.problems().stream())
+                .map(problem -> new Problem(
+                        problem, "change that deployment, or raise the quota with `container namespace set`"));
         return new Finding(
                 "%d with a quota".formatted(names.size()),
-                names.stream()
-                        .flatMap(name -> admission.ledger(name).stream())
-                        .flatMap(ledger -> ledger.problems().stream())
-                        .map(problem -> new Problem(
-                                problem, "change that deployment, or raise the quota with `container namespace set`"))
-                        .toList());
+                Stream.concat(awaited, exceeded).toList());
     }
 
     @Override

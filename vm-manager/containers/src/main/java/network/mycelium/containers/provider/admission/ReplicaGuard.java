@@ -72,6 +72,10 @@ public final class ReplicaGuard implements StartGuard {
 
     @Override
     public Permit permit(Deployment deployment) {
+        if (tenants.isAwaited(deployment.namespace())) {
+            return new Permit(
+                    0, "waits for `container namespace set %s` to reach this node".formatted(deployment.namespace()));
+        }
         Permit permit = TenantRules.foreignVolume(
                         deployment, name -> tenants.quota(name).isPresent())
                 .map(why -> new Permit(0, why))

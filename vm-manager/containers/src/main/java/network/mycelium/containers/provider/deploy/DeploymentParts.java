@@ -45,6 +45,7 @@ public final class DeploymentParts implements DesiredKind {
             Document.IMAGE_HEALTH,
             Document.IMAGE_PORTS,
             Document.IMAGE_ARCHITECTURES,
+            Document.TENANT,
             Machine.Assigned.FIELD);
 
     private final Director director;

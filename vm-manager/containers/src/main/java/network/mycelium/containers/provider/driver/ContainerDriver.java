@@ -93,10 +93,10 @@ public final class ContainerDriver implements RuntimeDriver {
             claims.reserve(deployment, ends, context::restart);
             requireInit(deployment);
             Map<String, LocalImage> images = new HashMap<>();
+            Images permitted = engine.images(deployment.namespace());
             for (String name : deployment.images()) {
-                Image found = context.interruptibly(() -> image(deployment, name));
-                Unpacked unpacked = ends.add(context.interruptibly(
-                        () -> engine.images(deployment.namespace()).unpack(found)));
+                Image found = context.interruptibly(() -> image(permitted, deployment, name));
+                Unpacked unpacked = ends.add(context.interruptibly(() -> permitted.unpack(found)));
                 images.put(name, new LocalImage(found.config(), unpacked.layers()));
             }
             LocalImage image = images.get(deployment.image());
@@ -196,9 +196,8 @@ public final class ContainerDriver implements RuntimeDriver {
         }
     }
 
-    private Image image(Deployment deployment, String name) throws IOException, UnfitException {
+    private static Image image(Images images, Deployment deployment, String name) throws IOException, UnfitException {
         var reference = network.mycelium.containers.images.model.Reference.parse(name);
-        Images images = engine.images(deployment.namespace());
         ArchitectureCheck.require(deployment, reference, images);
         return images.find(reference, Platform.here());
     }

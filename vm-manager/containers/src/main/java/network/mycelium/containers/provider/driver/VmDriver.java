@@ -124,7 +124,7 @@ public final class VmDriver implements RuntimeDriver {
             WantedVm plain = wanted(deployment, context.document());
             var wanted = new WantedVm(deployment, plain.token(), plain.shape(), plain.admission(), disks.devices());
             Machine machine = context.interruptibly(() -> {
-                engine.prepare(spec);
+                engine.prepare(spec, wanted);
                 return engine.start(spec, wanted);
             });
             RuntimeTask task = running(machine, deployment, ends, () -> {});

@@ -177,7 +177,7 @@ public final class Endophyte implements Replication.Owner {
             wanted = how;
         }
         if (first && machine == null) {
-            engine.prepare(as);
+            engine.prepare(as, how);
         }
         // A VM that has just crashed here fails over to its standby.
         boolean hasCopy = elsewhere.isReady();

@@ -48,7 +48,6 @@ import org.osgi.service.component.annotations.ReferencePolicy;
 @Component(service = MachineEngine.class)
 public final class MachineEngine implements Host {
     private static final Logger LOG = System.getLogger(MachineEngine.class.getName());
-    private static final String SUSPENDED = "suspended";
 
     private record Launch(WantedVm how, Optional<Attachment> attachment) {}
 
@@ -210,7 +209,7 @@ public final class MachineEngine implements Host {
     }
 
     private Path suspended(MachineSpec spec) {
-        return engine.home().resolve("machines").resolve(spec.name()).resolve(SUSPENDED);
+        return engine.home().resolve("machines").resolve(spec.name()).resolve("suspended");
     }
 
     public MachineSnapshots snapshots() {
@@ -257,14 +256,9 @@ public final class MachineEngine implements Host {
     /// Suspends a VM. Its next start on this node resumes it, if that comes soon. The caller must still remove the VM.
     public void suspend(Machine machine) throws IOException {
         MachineSpec spec = machine.spec();
-        StoredDisk disk = primary(spec.name());
-        Path folder = suspended(spec);
-        Folders.remove(folder);
-        restorations.put(spec.name(), new Restoration(machine.suspend(folder), disk));
-    }
-
-    private StoredDisk primary(String machine) throws IOException {
-        return disks.store().primary(machine).orElseThrow(() -> new IOException(machine + " has no disk here"));
+        StoredDisk disk = disks.primary(spec.name());
+        Folders.remove(suspended(spec));
+        restorations.put(spec.name(), new Restoration(machine.suspend(suspended(spec)), disk));
     }
 
     /// Lets a VM run on without its disk and network, until the next version of this bundle adopts it.
@@ -289,8 +283,8 @@ public final class MachineEngine implements Host {
     /// Has all that a machine starts from on this node, before it is needed.
     ///
     /// @throws UnfitException if this node cannot run it
-    public void prepare(MachineSpec spec) throws IOException, UnfitException, InterruptedException {
-        hardware.check(machines().qemu(), spec, boot(spec));
+    public void prepare(MachineSpec spec, WantedVm how) throws IOException, UnfitException, InterruptedException {
+        hardware.check(machines().qemu(), spec, boot(spec, how));
     }
 
     /// Why a VM that booted on another node cannot resume on this one; empty if it can.
@@ -334,7 +328,7 @@ public final class MachineEngine implements Host {
     public Machine adopt(String name, WantedVm how) throws IOException, UnfitException, InterruptedException {
         Machines qemu = machines();
         disks.ownership().await(how.claim());
-        return launch(how, primary(name), () -> qemu.adopt(name));
+        return launch(how, disks.primary(name), () -> qemu.adopt(name));
     }
 
     /// The network wants these and no others, wherever they run.
@@ -353,7 +347,16 @@ public final class MachineEngine implements Host {
 
     @Override
     public Boot boot(MachineSpec spec) throws IOException {
-        Unpacked image = disks.unpack(deployment(spec), spec.image());
+        return boot(spec, launchOf(spec).how());
+    }
+
+    private Launch launchOf(MachineSpec spec) throws IOException {
+        return Optional.ofNullable(launches.get(spec.name()))
+                .orElseThrow(() -> new IOException("The VM %s is not placed on this node".formatted(spec.name())));
+    }
+
+    private Boot boot(MachineSpec spec, WantedVm how) throws IOException {
+        Unpacked image = disks.unpack(how.deployment().instance(), spec.image());
         Optional.ofNullable(images.put(spec.name(), image)).ifPresent(Unpacked::close);
         return disks.boot(image);
     }
@@ -361,8 +364,7 @@ public final class MachineEngine implements Host {
     @Override
     public Devices devices(Description description, Boot boot, Sockets sockets) throws IOException {
         MachineSpec spec = description.spec();
-        Launch launch = Optional.ofNullable(launches.get(spec.name()))
-                .orElseThrow(() -> new IOException("The VM %s is not placed on this node".formatted(spec.name())));
+        Launch launch = launchOf(spec);
         Deployment deployment = launch.how().deployment();
         Lease lease = network.lease(spec.mac(), InetAddress.ofLiteral(deployment.address()), deployment.name());
         NodeDevices.Cable cable = token -> network.connect(sockets.network(), lease, token, launch.how(), description);
@@ -375,9 +377,8 @@ public final class MachineEngine implements Host {
 
     @Override
     public String deployment(MachineSpec spec) {
-        return Optional.ofNullable(launches.get(spec.name()))
-                .map(launch -> launch.how().deployment().instance())
-                .orElse(spec.name());
+        Launch launch = launches.get(spec.name());
+        return launch == null ? spec.name() : launch.how().deployment().instance();
     }
 
     @Override

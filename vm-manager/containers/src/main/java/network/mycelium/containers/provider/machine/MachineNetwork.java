@@ -280,6 +280,7 @@ public final class MachineNetwork {
             Overlay overlay = Overlay.start(tun, own, this::route, this::stream);
             // The firewall of another node lets only responses reach that node's address.
             overlay.forbid((source, to) -> !NetworkSettings.NODES.contains(to) && network.forbids(source, to));
+            overlay.cutOff(network::lacksRules);
             Registration told =
                     directory.register(new Service(NODES, Overlay.PROTOCOL, Map.of(ADDRESS, own.getHostAddress())));
             open = new Open(own, overlay, routes, told);

@@ -74,6 +74,10 @@ public final class NodeDisks {
         return ownership.disks();
     }
 
+    StoredDisk primary(String machine) throws IOException {
+        return store().primary(machine).orElseThrow(() -> new IOException(machine + " has no disk here"));
+    }
+
     DiskOwnership ownership() {
         return ownership;
     }

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
@@ -45,8 +47,8 @@ public final class StandbyImages {
     }
 
     private void reconcile() {
-        // The namespace of each image.
-        Map<String, String> wanted = new HashMap<>();
+        // The namespaces that use each image. One may reach a registry that is closed to another.
+        Map<String, Set<String>> wanted = new HashMap<>();
         copies.copies().stream()
                 .filter(copy ->
                         copy.use() == StateCopy.Use.IN_SYNC && engine.problem().isEmpty())
@@ -54,20 +56,24 @@ public final class StandbyImages {
                 .filter(copies::isWanted)
                 .flatMap(name -> copies.nodes.signed(name).stream())
                 .map(signed -> signed.deployment())
-                .forEach(one -> one.images().forEach(image -> wanted.put(image, one.namespace())));
+                .forEach(one -> one.images()
+                        .forEach(image -> wanted.computeIfAbsent(image, _ -> new TreeSet<>())
+                                .add(one.namespace())));
         List.copyOf(held.keySet()).stream()
                 .filter(image -> !wanted.containsKey(image))
                 .forEach(image -> held.remove(image).close());
-        for (String image : wanted.keySet()) {
-            try {
-                if (!held.containsKey(image) && !loop.isClosed()) {
-                    var reference = network.mycelium.containers.images.model.Reference.parse(image);
-                    Images images = engine.images(wanted.get(image));
-                    held.put(image, images.unpack(images.find(reference, Platform.here())));
-                }
-            } catch (IOException e) {
-                LOG.log(Level.DEBUG, "{0} is not ready for a failover: {1}", image, e.getMessage());
+        wanted.forEach((image, namespaces) -> namespaces.forEach(namespace -> hold(image, namespace)));
+    }
+
+    private void hold(String image, String namespace) {
+        try {
+            if (!held.containsKey(image) && !loop.isClosed()) {
+                var reference = network.mycelium.containers.images.model.Reference.parse(image);
+                Images images = engine.images(namespace);
+                held.put(image, images.unpack(images.find(reference, Platform.here())));
             }
+        } catch (IOException e) {
+            LOG.log(Level.DEBUG, "{0} is not ready for a failover: {1}", image, e.getMessage());
         }
     }
 

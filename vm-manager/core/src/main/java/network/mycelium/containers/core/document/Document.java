@@ -30,6 +30,9 @@ public final class Document {
     /// The field with the architectures that all images have; of a VM, that of its disk. Earlier versions wrote none.
     public static final String IMAGE_ARCHITECTURES = "x-image-architectures";
 
+    /// The field of a tenant's deployment, with the time of the `namespace` statement that its signer knew, in ms.
+    public static final String TENANT = "x-tenant";
+
     /// The field that a node adds to the document of one stateful replica. It is never signed.
     public static final String ORDINAL = "ordinal";
 

@@ -19,12 +19,17 @@ final class ReleaseGuard {
     /// For a volume of another namespace, in whose place a node would mount one of the deployment's own.
     private static final String FOREIGN_VOLUME = "upgrade-this-node-to-document-format-3";
 
+    /// For a tenant's deployment, which a node would run without its restrictions.
+    private static final String TENANT = "upgrade-this-node-to-document-format-4";
+
     private ReleaseGuard() {}
 
     /// The fields as they are signed.
     static Map<String, Object> added(Map<String, Object> fields, Deployment deployment) {
         List<Object> secrets = new ArrayList<>();
-        if (deployment.volumes().stream()
+        if (fields.containsKey(Document.TENANT)) {
+            secrets.add(TENANT);
+        } else if (deployment.volumes().stream()
                 .anyMatch(one -> !one.namespace(deployment).equals(deployment.namespace()))) {
             secrets.add(FOREIGN_VOLUME);
         } else if (!deployment.setup().equals(ReplicaSetup.NONE) || deployment.hasReplicatedVolume()) {
@@ -53,6 +58,6 @@ final class ReleaseGuard {
     }
 
     private static boolean isMark(Object secret) {
-        return MARK.equals(secret) || FOREIGN_VOLUME.equals(secret);
+        return MARK.equals(secret) || FOREIGN_VOLUME.equals(secret) || TENANT.equals(secret);
     }
 }

@@ -37,6 +37,16 @@ class ReleaseGuardTest {
     }
 
     @Test
+    void an_earlier_release_starts_nothing_of_a_tenant() {
+        Document document = document("'namespace': 'shop', 'x-tenant': 5");
+
+        assertThat(document.text()).contains("\"secrets\":", "upgrade-this-node-to-document-format-4");
+        assertThat(Document.parse(document.text())).isEqualTo(document);
+        assertThat(document.deployment())
+                .isEqualTo(document("'namespace': 'shop'").deployment());
+    }
+
+    @Test
     void a_document_that_earlier_releases_understand_has_no_mark() {
         Document guarded = Document.parse(document("'setup': {'nonRoot': true}").text());
         for (Document plain : List.of(document("'secrets': ['own']"), guarded.with("setup", null))) {
@@ -46,7 +56,7 @@ class ReleaseGuardTest {
 
     @Test
     void the_mark_of_a_later_release_stays_a_secret_that_is_missing() {
-        String later = MARK.replace('2', '4');
+        String later = MARK.replace('2', '5');
         assertThat(document("'secrets': ['%s']".formatted(later)).deployment().secrets())
                 .extracting("name")
                 .containsExactly(later);

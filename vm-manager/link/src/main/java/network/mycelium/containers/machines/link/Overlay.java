@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// The network of virtual machines, as this node has a part in it. Packets go between the machines here, this host
@@ -46,6 +47,8 @@ public final class Overlay implements AutoCloseable {
     private final AtomicLong dropped = new AtomicLong();
     private final Thread reader = Thread.ofPlatform().daemon().name("packets").unstarted(this::read);
     private volatile BiPredicate<InetAddress, InetAddress> forbidden = (_, _) -> false;
+
+    private volatile Predicate<InetAddress> cutOff = _ -> false;
 
     private Overlay(Tun host, InetAddress own, Function<InetAddress, Route> ways, Streams streams) {
         this.host = host;
@@ -119,6 +122,13 @@ public final class Overlay implements AutoCloseable {
         forbidden = rule;
     }
 
+    /// Drops all that some VMs send to or through this host.
+    ///
+    /// @param rule whether the host's firewall may lack the rules for a source
+    public void cutOff(Predicate<InetAddress> rule) {
+        cutOff = rule;
+    }
+
     private boolean isForbidden(ByteBuffer packet) {
         return !Packet.continuesTcp(packet)
                 && (machines.containsKey(Packet.destination(packet)) || !(way(packet) instanceof Route.Local))
@@ -160,7 +170,7 @@ public final class Overlay implements AutoCloseable {
     }
 
     private void toHost(ByteBuffer packet) {
-        if (!host.write(packet)) {
+        if (cutOff.test(Packet.address(Packet.source(packet))) || !host.write(packet)) {
             drop();
         }
     }

@@ -41,9 +41,7 @@ record Cables(Tools tools, Names names, Rules rules, String mac) {
                     neighbour(attachment.address()));
             Future<?> translated = beside.submit(() -> {
                 if (isReplica) {
-                    tools.run(
-                            Rules.translation(attachment.address(), attachment.own()),
-                            List.of("ip", "netns", "exec", namespace, "nft", "-f", "-"));
+                    load(container, Rules.translation(attachment.address(), attachment.own()));
                 }
                 return null;
             });
@@ -59,6 +57,11 @@ record Cables(Tools tools, Names names, Rules rules, String mac) {
             await(translated);
             await(known);
         }
+    }
+
+    /// Loads rules in the namespace of a container.
+    void load(String container, String own) throws IOException {
+        tools.run(own, List.of("ip", "netns", "exec", names.namespace(container), "nft", "-f", "-"));
     }
 
     /// A container that has only its replica's address cannot take part in ARP.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,12 +41,16 @@ public final class NodeNetwork implements AutoCloseable {
     /// The addresses of replicas, by those of their containers on the bridge.
     private final Map<InetAddress, InetAddress> replicas = new ConcurrentHashMap<>();
 
+    /// The connected containers that this process has not given [Rules#FAIL_CLOSED].
+    private final Set<String> failingOpen = new TreeSet<>();
+
     private final Cables cables;
     private final NetworkSettings settings;
     /// Guarded by this.
     private final Firewall firewall;
 
     private volatile List<EgressPolicy> policies = List.of();
+    private volatile boolean mayLackRules;
     private int last = 1;
     private boolean removed;
 
@@ -123,7 +128,14 @@ public final class NodeNetwork implements AutoCloseable {
     ///
     /// @return whether they had changed
     public synchronized boolean restoreRules() throws IOException {
-        return !removed && firewall.restore();
+        boolean isRestored = false;
+        try {
+            boolean hadChanged = !removed && firewall.restore();
+            isRestored = true;
+            return hadChanged;
+        } finally {
+            mayLackRules = !isRestored;
+        }
     }
 
     /// What the host's own firewall has dropped since [#restoreRules] saw it change.
@@ -139,11 +151,27 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     /// Confines these from now on, and no others. Open connections that are no longer allowed break.
+    /// A container that has been confined has no network while the node's rules are missing.
     public synchronized void confine(List<EgressPolicy> all) throws IOException {
         policies = List.copyOf(all);
         if (!removed) {
             firewall.confine(all);
+            for (String container : List.copyOf(failingOpen)) {
+                if (isConfined(attachments.get(container).address())) {
+                    cables.load(container, Rules.FAIL_CLOSED);
+                    failingOpen.remove(container);
+                }
+            }
         }
+    }
+
+    private boolean isConfined(InetAddress source) {
+        return policies.stream().anyMatch(one -> one.sources().contains(source));
+    }
+
+    /// Whether a source is to be confined, and the last [#restoreRules] failed. Does not block.
+    public boolean lacksRules(InetAddress source) {
+        return mayLackRules && isConfined(source);
     }
 
     /// Whether [#confine] keeps a source from an address that is not public. Does not block.
@@ -182,6 +210,7 @@ public final class NodeNetwork implements AutoCloseable {
                         cable.group(1),
                         InetAddress.ofLiteral(cable.group(2)),
                         Optional.ofNullable(cable.group(3)).map(InetAddress::ofLiteral));
+                failingOpen.add(cable.group(1));
             }
         }
         if (!replicas.isEmpty()) {
@@ -191,7 +220,7 @@ public final class NodeNetwork implements AutoCloseable {
     }
 
     private String known() {
-        var known = new StringBuilder();
+        var known = new StringBuilder(rules.readdress(cables.mac()));
         attachments.values().forEach(each -> known.append(rules.know(names.cable(each.container()), each.address())));
         return known.toString();
     }
@@ -257,6 +286,9 @@ public final class NodeNetwork implements AutoCloseable {
         Attachment attachment = reserve(container, replica);
         try {
             cables.connect(attachment, range);
+            synchronized (this) {
+                failingOpen.add(container);
+            }
             return attachment;
         } catch (IOException | RuntimeException e) {
             // Nothing is under way any more: what was made is seen, and removed.
@@ -282,6 +314,7 @@ public final class NodeNetwork implements AutoCloseable {
         Attachment attachment;
         synchronized (this) {
             attachment = attachments.get(container);
+            failingOpen.remove(container);
         }
         if (attachment == null) {
             return;

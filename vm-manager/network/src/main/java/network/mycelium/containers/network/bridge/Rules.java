@@ -16,6 +16,22 @@ import java.util.stream.Stream;
 record Rules(String name, String cables, String machines) {
     private static final String TENANTS = "-tenants";
 
+    /// No device has this address. Those of containers and bridges begin with 02:6d.
+    private static final String NOBODY = "02:00:6d:79:00:00";
+
+    /// For the namespace of a confined container. It addresses all frames to nobody, and only [#readdress] delivers
+    /// them. So a `flush ruleset` on the host, which does not reach this table, cuts the container off.
+    static final String FAIL_CLOSED = """
+            table netdev mycelium
+            delete table netdev mycelium
+            table netdev mycelium {
+              chain out {
+                type filter hook egress device "eth0" priority 0;
+                ether daddr set %s
+              }
+            }
+            """.formatted(NOBODY);
+
     /// With `br_netfilter`, the frames of the host's own bridges pass here too.
     private static final String NO_ROUTER = """
             meta iifkind "bridge" meta oifkind "bridge" accept
@@ -206,6 +222,12 @@ record Rules(String name, String cables, String machines) {
                 table bridge NAME
                 delete table bridge NAME
                 """.replace("NAME", name);
+    }
+
+    /// Delivers the frames of [#FAIL_CLOSED] to the bridge with this MAC address.
+    String readdress(String bridge) {
+        return "add rule bridge %s in iifname \"%s*\" ether daddr %s ether daddr set %s meta pkttype set host\n"
+                .formatted(name, cables, NOBODY, bridge);
     }
 
     String know(String cable, InetAddress address) {

@@ -1,10 +1,15 @@
 package network.mycelium.containers.network.bridge;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,6 +155,37 @@ class FirewallTest {
         network = new NodeNetwork(NetworkSettings.of("one"), new Tools(host.prefix()));
         assertThat(network.restoreRules()).isFalse();
         assertThat(reached(tenant, both)).containsExactly(PUBLIC);
+    }
+
+    @Test
+    void a_tenant_reaches_nothing_from_a_flush_of_the_rules_until_they_are_back() throws Exception {
+        Attachment ordinary = network.attach("web-1");
+        Attachment tenant = network.attach("shop-1");
+        network.confine(confined(tenant));
+        String send = "echo %s >/dev/udp/%s/" + PORT;
+        List<String> targets = List.of(host.address(), network.gateway().getHostAddress(), OTHER_SERVICE, "224.0.0.1");
+
+        shell(host, "nft flush ruleset");
+
+        try (DatagramSocket server = host.call(() -> new DatagramSocket(PORT))) {
+            server.setSoTimeout(60_000);
+            host.call(() -> {
+                server.joinGroup(
+                        new InetSocketAddress("224.0.0.1", 0), NetworkInterface.getByInetAddress(network.gateway()));
+                return null;
+            });
+            for (String target : targets) {
+                host.run("nsenter", "--net=" + tenant.namespace(), "bash", "-c", send.formatted("tenant", target));
+                host.run("nsenter", "--net=" + ordinary.namespace(), "bash", "-c", send.formatted("other", target));
+                var first = new DatagramPacket(new byte[16], 16);
+                server.receive(first);
+                assertThat(new String(first.getData(), 0, first.getLength(), UTF_8))
+                        .as(target)
+                        .isEqualTo("other\n");
+            }
+        }
+        network.restoreRules();
+        assertThat(reached(tenant, List.of(PUBLIC, lan.address()))).containsExactly(PUBLIC);
     }
 
     @Test
