@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mycelium.testkit.NodeProcess;
+import network.mycelium.testkit.TestNetwork;
 import network.mycelium.testkit.hosts.ContainerNetwork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,10 @@ class PlacementChangeIT {
             NodeProcess founder = network.nodes.getFirst();
             NodeProcess member = network.nodes.get(1);
             network.push("busybox");
+            TestNetwork.direct(founder, "ipfs");
+            for (NodeProcess node : network.nodes) {
+                TestNetwork.awaitActive(node, "ipfs");
+            }
             founder.send("network", "label", "node1", "site=b").ok();
             founder.send("network", "label", "founder", "site=a").ok();
             Path file = Files.writeString(temp.resolve("nv.json"), """

@@ -1,6 +1,7 @@
 package network.mycelium.containers.network.bridge;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -11,6 +12,8 @@ import java.util.concurrent.Future;
 ///
 /// @param mac of the bridge
 record Cables(Tools tools, Names names, Rules rules, String mac) {
+    private static final System.Logger LOG = System.getLogger(Cables.class.getName());
+
     /// Creates the namespace and its veth pair. After a failure, the caller removes what exists.
     void connect(Attachment attachment, Subnet range) throws IOException {
         String container = attachment.container();
@@ -59,8 +62,18 @@ record Cables(Tools tools, Names names, Rules rules, String mac) {
         }
     }
 
+    /// Cuts a container off whenever the host lacks the node's rules.
+    void failClosed(String container) {
+        try {
+            load(container, Rules.FAIL_CLOSED);
+        } catch (IOException e) {
+            // Linux before 5.16 has no egress hook. The host's rules confine the container all the same.
+            LOG.log(Level.WARNING, "A flush of the firewall would not cut {0} off: {1}", container, e.getMessage());
+        }
+    }
+
     /// Loads rules in the namespace of a container.
-    void load(String container, String own) throws IOException {
+    private void load(String container, String own) throws IOException {
         tools.run(own, List.of("ip", "netns", "exec", names.namespace(container), "nft", "-f", "-"));
     }
 

@@ -158,7 +158,7 @@ public final class NodeNetwork implements AutoCloseable {
             firewall.confine(all);
             for (String container : List.copyOf(failingOpen)) {
                 if (isConfined(attachments.get(container).address())) {
-                    cables.load(container, Rules.FAIL_CLOSED);
+                    cables.failClosed(container);
                     failingOpen.remove(container);
                 }
             }
