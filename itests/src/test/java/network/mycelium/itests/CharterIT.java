@@ -88,6 +88,34 @@ class CharterIT {
     }
 
     @Test
+    void a_second_operator_keeps_all_statements_and_each_change_is_then_one_proposal() throws Exception {
+        NodeProcess founder = network.founder();
+        NodeProcess nas = network.member(founder, "nas");
+        direct(founder, "greeter");
+        for (int i = 0; i < 20; i++) {
+            founder.send("network", "role", "r" + i, "greeter").ok();
+        }
+        Path code = Files.writeString(
+                temp.resolve("code"),
+                Files.readAllLines(Path.of(network.codes())).getFirst());
+
+        founder.send("network", "charter", "add", "nas", "--code", code.toString())
+                .ok();
+        nas.await("the charter")
+                .until(() -> rows(nas, "network", "members").stream()
+                        .allMatch(row -> row.getString("access").equals("full")));
+        assertThat(rows(nas, "network", "roles")).hasSize(20);
+        assertThat(rows(founder, "network", "roles")).hasSize(20);
+
+        // Its number is 1 under both charters.
+        Path file = Files.writeString(temp.resolve("state.yaml"), "{name: test, directives: {greeter: {on: 1}}}");
+        founder.send("network", "apply", file.toString(), "--yes").ok();
+        assertThat(rows(founder, "network", "proposals"))
+                .filteredOn(row -> row.getString("kind").equals("directive"))
+                .hasSize(1);
+    }
+
+    @Test
     void a_founder_whose_machine_is_lost_comes_back_by_its_codes() throws Exception {
         NodeProcess founder = network.founder();
         NodeProcess member = network.member(founder, "member");

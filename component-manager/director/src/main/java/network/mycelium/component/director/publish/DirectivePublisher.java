@@ -92,7 +92,7 @@ public final class DirectivePublisher {
         Directive ready = ready(directive, force);
         Statement signed = Signing.replace(
                 statements, DirectiveCodec.KIND, ready.key(), () -> DirectiveCodec.body(ready), life(ready), before);
-        if (isOutranked(signed)) {
+        if (isOutranked(signed, before)) {
             throw Signing.outdated(ready.key());
         }
         return read(signed);
@@ -123,7 +123,9 @@ public final class DirectivePublisher {
 
     /// Whether another operator concurrently signed the same revision, and all nodes prefer that one. This is
     /// known only when that statement has arrived, so the call waits if there are other operators.
-    private boolean isOutranked(Statement signed) {
+    ///
+    /// @param before it may have the same number, because the numbers begin at 1 under each charter
+    private boolean isOutranked(Statement signed, Optional<Statement> before) {
         long operators = observed.heard().stream()
                 .filter(one -> one.member().access() == Access.FULL)
                 .count();
@@ -133,6 +135,7 @@ public final class DirectivePublisher {
             boolean isOther = statements
                     .find(signed.kind(), signed.key())
                     .filter(now -> now.sequence() == signed.sequence() && !now.isSame(signed))
+                    .filter(now -> before.filter(now::isSame).isEmpty())
                     .isPresent();
             if (isOther
                     || until - System.nanoTime() <= 0
