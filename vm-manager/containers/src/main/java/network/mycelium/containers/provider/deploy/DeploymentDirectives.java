@@ -20,6 +20,7 @@ import network.mycelium.component.Directive.Rollout;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.Discovery;
 import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.core.Requests;
 import network.mycelium.containers.core.ServiceAddresses;
@@ -28,6 +29,7 @@ import network.mycelium.containers.core.Update.Strategy;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.node.resources.Grants;
+import network.mycelium.support.json.FieldException;
 
 /// Deployments as what is signed for the whole network. Thread-safe.
 public final class DeploymentDirectives {
@@ -253,7 +255,7 @@ public final class DeploymentDirectives {
                         selector(placement, before),
                         places(deployment),
                         deployment.serviceClass().priority(),
-                        before == null ? Optional.empty() : rollout(deployment, before),
+                        before == null ? Optional.empty() : rollout(document, before),
                         Instant.now().plus(FOREVER),
                         0,
                         Instant.EPOCH,
@@ -299,6 +301,24 @@ public final class DeploymentDirectives {
                 .toList();
     }
 
+    /// A rollback keeps the directive's count and selector, so the document that it restores has the new ones.
+    private Map<String, String> rollbackTarget(Document wanted, Directive before) {
+        Document old = standing(before);
+        Map<String, Object> fields = new LinkedHashMap<>(old.fields());
+        for (String field : List.of("replicas", "placement", Discovery.ADDRESS_BLOCKS)) {
+            fields.compute(field, (_, _) -> wanted.fields().get(field));
+        }
+        try {
+            Document target = Document.of(fields);
+            boolean keepsContainers =
+                    target.deployment().container().equals(old.deployment().container());
+            return keepsContainers && !target.equals(old) ? Directed.settings(target) : settings(before);
+        } catch (FieldException _) {
+            // The old containers do not allow that count, as with a singleton.
+            return settings(before);
+        }
+    }
+
     private static int places(Deployment deployment) {
         if (deployment.replicas() == Deployment.EVERYWHERE) {
             return Directive.ALL;
@@ -310,7 +330,8 @@ public final class DeploymentDirectives {
         return deployment.hasCopy() ? PAIR * deployment.replicas() : deployment.replicas();
     }
 
-    private Optional<Rollout> rollout(Deployment deployment, Directive before) {
+    private Optional<Rollout> rollout(Document document, Directive before) {
+        Deployment deployment = document.deployment();
         Deployment old = standing(before).deployment();
         if (!old.placement().grant().equals(deployment.placement().grant())) {
             // A rollback restores the document but not the selector, so it could not return to the old grant.
@@ -328,12 +349,13 @@ public final class DeploymentDirectives {
             return Optional.empty();
         }
         Update update = deployment.update();
+        Map<String, String> target = rollbackTarget(document, before);
         // Beside the old ones all new ones may begin at once: nobody is sent there before all of them serve.
         return Optional.of(
                 update.strategy() == Strategy.BLUE_GREEN
-                        ? Rollout.ofSettings(settings(before), 0, 100, update.windowSeconds(), update.failures())
+                        ? Rollout.ofSettings(target, 0, 100, update.windowSeconds(), update.failures())
                         : Rollout.ofSettings(
-                                settings(before),
+                                target,
                                 update.canaries(),
                                 update.wavePercent(),
                                 update.windowSeconds(),
