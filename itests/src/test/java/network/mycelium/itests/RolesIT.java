@@ -237,6 +237,9 @@ class RolesIT {
         if (role != Role.TOKEN) {
             String home = network.node(role).home.resolve("state").toString();
             String stored = "grep -rhoaF -D skip --exclude-dir=containers \"$0\" \"$1\"; true";
+            for (String command : List.of("network export", "network audit", "node log --lines 5000")) {
+                found += network.command(role, "network on founder " + command);
+            }
             found += unsealed(role) + network.host(role).run("sh", "-c", stored, VARIABLE, home);
         }
         return found.contains(VARIABLE);

@@ -2,6 +2,7 @@ package network.mycelium.component;
 
 import java.util.Map;
 import java.util.Optional;
+import network.mycelium.node.command.Access;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /// A kind of part that a file of the desired state can have, such as `deployments`: a whiteboard service of the bundle
@@ -21,6 +22,13 @@ public interface DesiredKind {
     /// What there is now, as a file says it: the fields of each part by its name, with values as
     /// [JsonText][network.mycelium.node.command.JsonText] reads them.
     Map<String, Map<String, Object>> present();
+
+    /// As [#present()], with the sealed values that a caller with this access may read.
+    ///
+    /// @since 3.15
+    default Map<String, Map<String, Object>> presentFor(Access caller) {
+        return present();
+    }
 
     /// What it takes to have a part as a file says it. Nothing is changed yet.
     ///

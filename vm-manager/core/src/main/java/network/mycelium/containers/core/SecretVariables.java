@@ -10,6 +10,9 @@ public final class SecretVariables {
     /// The field that lists variables which only look secret.
     public static final String EXEMPT = "publicVariables";
 
+    /// The name of a secret or configuration value that `deploy` has made of a variable or a file.
+    public static final Pattern GENERATED = Pattern.compile("(?<![\\w.-])[\\w.-]{1,49}\\.auto-[0-9a-f]{8}(?![\\w.-])");
+
     private static final Pattern SECRET =
             Pattern.compile("(?s)(.*_)?([a-z0-9]*(password|passwd|passphrase|secret|token)"
                     + "|pass|pwd|credentials?|(private|api|access|signing)_?key)s?(_.*)?");

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 /// What must not stand in logs, records, histories and tables: tickets, private keys, passwords in addresses, and the
 /// values of settings and options whose names say that they are secret (`password=`, `--token`, and settings that are
 /// private, which by the Metatype convention begin with a dot). Values that are written to the key-value
-/// store are replaced by their length. The URL of an alert channel loses its path and its query.
+/// store are replaced by their length. The URL of an alert channel loses its path and its query, and the variables
+/// of `deploy` their values.
 public final class Secrets {
     private static final String NAME = SecretNames.PART;
     private static final String KEY = "(?:--?)?(?:\\.[\\w.-]+|[\\w.-]*" + NAME + "[\\w.-]*)=";
@@ -37,7 +38,8 @@ public final class Secrets {
 
     /// @param text a command line, or the value of a setting
     public static String hide(String text) {
-        String hidden = TICKET.matcher(StoredValues.hide(text)).replaceAll("mycelium$1-...");
+        String hidden =
+                TICKET.matcher(VariableValues.hide(StoredValues.hide(text))).replaceAll("mycelium$1-...");
         hidden = PEM.matcher(hidden).replaceAll("(private key)");
         hidden = USER_INFO.matcher(hidden).replaceAll("$1:...@");
         hidden = CHANNEL.matcher(hidden)
@@ -55,7 +57,9 @@ public final class Secrets {
 
     /// The words of a command as one line for people.
     public static String hide(List<String> words) {
-        return hide(StoredValues.hide(words).stream().map(Secrets::quoted).collect(Collectors.joining(" ")));
+        return hide(VariableValues.hide(StoredValues.hide(words)).stream()
+                .map(Secrets::quoted)
+                .collect(Collectors.joining(" ")));
     }
 
     private static String quoted(String word) {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// Only that one argument is hidden, so the rest of a line stays on the audit record.
 final class StoredValues {
     private static final Pattern COMMAND = Pattern.compile("\\bspore['\"]?[ \\t:]++['\"]?(put|txn)['\"]?(?=[ \\t])");
-    private static final Pattern ARGUMENT =
+    static final Pattern ARGUMENT =
             Pattern.compile("[ \\t]++(<\\d++ bytes>|(?:\\\\.|'[^']*+'|\"(?:\\\\.|[^\"\\\\])*+\"|\\S)++)");
     private static final Pattern HIDDEN = Pattern.compile("<\\d++ bytes>");
     private static final Set<String> VALUED = Set.of("--if", "--ttl", "--file");

@@ -80,7 +80,7 @@ public final class ApplyCommands implements CommandGroup {
         Command export = Command.named("export", "Print the desired state as a file for `network apply`")
                 .access(Access.READ_ONLY)
                 .answers("{name, ...}")
-                .runs(a -> export());
+                .runs(a -> export(a.access()));
         return CommandList.of("network", apply, export).topic(NetworkCommands.DIRECTIVES);
     }
 
@@ -99,12 +99,12 @@ public final class ApplyCommands implements CommandGroup {
         return all;
     }
 
-    private Shown export() {
+    private Shown export(Access caller) {
         Map<String, Object> file = new LinkedHashMap<>();
         String network = identity.network().map(Network::name).orElse("");
         file.put("name", network.replaceAll("[^A-Za-z0-9_.-]", "-"));
         for (DesiredKind kind : kinds()) {
-            Map<String, Map<String, Object>> parts = kind.present();
+            Map<String, Map<String, Object>> parts = kind.presentFor(caller);
             if (!parts.isEmpty()) {
                 file.put(kind.name(), parts);
             }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
@@ -21,6 +20,7 @@ import network.mycelium.containers.ContainerSecrets.Kind;
 import network.mycelium.containers.DeploymentChange;
 import network.mycelium.containers.DeploymentRequest;
 import network.mycelium.containers.Deployments;
+import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.compose.translate.ValueNames;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
@@ -36,7 +36,6 @@ import network.mycelium.node.command.Access;
 /// A name starts with the namespace, as those of a tenant must. It ends in random digits, not in a hash, which would
 /// let any member test guesses of a password.
 public final class InlineValues implements ValueNames {
-    private static final Pattern NAME = Pattern.compile("(?<![\\w.-])[\\w.-]{1,49}\\.auto-[0-9a-f]{8}(?![\\w.-])");
     private static final Readers READERS = new Readers(Access.STANDARD, List.of(), Map.of());
 
     private record Value(Kind kind, String stem, String content) {}
@@ -56,7 +55,7 @@ public final class InlineValues implements ValueNames {
 
     /// Whether this class named a value.
     public static boolean isInline(String name) {
-        return NAME.matcher(name).matches();
+        return SecretVariables.GENERATED.matcher(name).matches();
     }
 
     @Override
@@ -161,7 +160,8 @@ public final class InlineValues implements ValueNames {
 
     private static Set<String> namesIn(Stream<String> documents) {
         return documents
-                .flatMap(document -> NAME.matcher(document).results().map(found -> found.group()))
+                .flatMap(document ->
+                        SecretVariables.GENERATED.matcher(document).results().map(found -> found.group()))
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -21,6 +21,7 @@ import network.mycelium.containers.provider.deploy.SealedVariables.Sealing;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.identity.SealedStatements;
+import network.mycelium.node.command.Access;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -128,8 +129,17 @@ public final class DeploymentParts implements DesiredKind {
 
     @Override
     public Map<String, Map<String, Object>> present() {
+        return presentFor(Access.RESTRICTED);
+    }
+
+    @Override
+    public Map<String, Map<String, Object>> presentFor(Access caller) {
+        boolean opens = caller.compareTo(Access.STANDARD) >= 0;
         Map<String, Map<String, Object>> all = new TreeMap<>();
-        directing.all().forEach((instance, directive) -> all.put(instance, fields(directive)));
+        directing
+                .all()
+                .forEach((instance, directive) ->
+                        all.put(instance, opens ? fields(directive) : fields(directing.standing(directive))));
         return all;
     }
 
@@ -170,6 +180,9 @@ public final class DeploymentParts implements DesiredKind {
         return new Change(before, Optional.of(after), new Deed() {
             @Override
             public void run(boolean force) throws Exception {
+                if (!force) {
+                    variables.requireSecrets(wanted.deployment());
+                }
                 // Computed again, because other deployments may have taken addresses meanwhile.
                 Document ready = preparation.prepare(directing.changed(said, true), directing);
                 Sealing sealing = variables.seal(ready);

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.identity.IdentityException;
@@ -116,6 +117,17 @@ public record SealedVariables(DeploymentDirectives directing, SealedStatements s
             return secret;
         });
         return new Sealing(directing.changed(sealed.fields(), true), added);
+    }
+
+    /// An export only names the secret of a variable that looks secret, and `undeploy` removes that secret.
+    public void requireSecrets(Deployment deployment) {
+        for (Deployment.Given given : deployment.secrets()) {
+            if (SecretVariables.GENERATED.matcher(given.name()).matches() && stored().noneMatch(given.name()::equals)) {
+                throw new IllegalStateException(
+                        "The secret %s was removed with its deployment. Store its value again with `container secret set %1$s`."
+                                .formatted(given.name()));
+            }
+        }
     }
 
     /// Signs the new secrets. Called just before their deployment is signed.

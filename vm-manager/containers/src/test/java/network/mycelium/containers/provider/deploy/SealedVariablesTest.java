@@ -20,8 +20,10 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.identity.Statement;
 import network.mycelium.node.Fakes;
+import network.mycelium.node.command.Access;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Variables through `network apply` and `network export`, judged by what is signed and what a container gets.
@@ -120,7 +122,8 @@ class SealedVariablesTest {
         apply(web(fields));
         Deployment first = deployed();
 
-        for (Map<String, Object> file : List.of(web(fields), parts.present().get("web"))) {
+        for (Map<String, Object> file :
+                List.of(web(fields), parts.presentFor(Access.STANDARD).get("web"))) {
             Change again = parts.change("web", file);
             assertThat(again.after()).isEqualTo(again.before());
             again.deed().run(false);
@@ -132,7 +135,7 @@ class SealedVariablesTest {
     void an_export_has_the_variables_and_restores_a_removed_deployment() throws Exception {
         Map<String, Object> file = web("'environment': {'LEVEL': 'debug'}");
         apply(file);
-        Map<String, Object> export = parts.present().get("web");
+        Map<String, Object> export = parts.presentFor(Access.STANDARD).get("web");
         assertThat(export).isEqualTo(file);
 
         parts.removal("web").deed().run(false);
@@ -188,6 +191,38 @@ class SealedVariablesTest {
         repair.deed().run(false);
 
         assertThat(variablesOf("")).isEqualTo(Map.of("A", "one"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESTRICTED", "READ_ONLY", "LIMITED"})
+    void an_export_for_a_caller_who_may_not_read_secrets_has_no_variables(Access caller) throws Exception {
+        apply(web("'environment': {'A': 'tulip'}"));
+
+        assertThat(parts.presentFor(caller).toString()).contains("nginx").doesNotContain("tulip");
+    }
+
+    @Test
+    void a_file_that_names_a_removed_password_is_refused_unless_forced() throws Exception {
+        Map<String, Object> file = web("'secrets': [{'name': 'default.web.PW.auto-0123abcd', 'variable': 'PW'}]");
+
+        assertThatThrownBy(() -> apply(file)).hasMessageContaining("container secret set default.web.PW.auto-0123abcd");
+        parts.change("web", file).deed().run(true);
+
+        assertThat(directives).hasSize(1);
+    }
+
+    @Test
+    void a_rollback_restores_the_variables_and_keeps_replicas_and_placement() throws Exception {
+        apply(web("'environment': {'A': 'one'}, 'replicas': 3"));
+        apply(web("'environment': {'A': 'two'}, 'replicas': 2, 'placement': {'labels': {'site': 'b'}}"));
+
+        Directive updated = directives.getFirst();
+        Directive restored = replace(updated.rollout().orElseThrow().undo(updated));
+
+        assertThat(variablesOf("")).isEqualTo(Map.of("A", "one"));
+        assertThat(deployed().replicas()).isEqualTo(restored.count());
+        assertThat(deployed().placement().labels())
+                .isEqualTo(restored.selector().labels());
     }
 
     @Test
