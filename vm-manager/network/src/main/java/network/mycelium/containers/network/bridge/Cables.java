@@ -67,7 +67,7 @@ record Cables(Tools tools, Names names, Rules rules, String mac) {
         try {
             load(container, Rules.FAIL_CLOSED);
         } catch (IOException e) {
-            // Linux before 5.16 has no egress hook. The host's rules confine the container all the same.
+            // A kernel may lack the egress hook. The host's rules confine the container all the same.
             LOG.log(Level.WARNING, "A flush of the firewall would not cut {0} off: {1}", container, e.getMessage());
         }
     }
