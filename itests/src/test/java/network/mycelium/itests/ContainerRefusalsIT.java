@@ -87,8 +87,10 @@ class ContainerRefusalsIT {
         assertThat(answer.err()).doesNotContain("Exception", "\tat ");
     }
 
+    /// Without the links that mark layers as synced, which follow their layers some seconds later.
     private static List<String> imageFiles() throws IOException {
         return LiveFiles.under(disk.resolve("state/containers/images"), 3).stream()
+                .filter(file -> !file.getParent().endsWith("layers.synced"))
                 .map(Path::toString)
                 .sorted()
                 .toList();

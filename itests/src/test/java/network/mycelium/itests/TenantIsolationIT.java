@@ -193,10 +193,11 @@ class TenantIsolationIT {
         network.container("scale", "web.beta", "0").ok();
         founder.await("the stop").until(() -> network.holders("web.beta").isEmpty());
 
-        // Replaces the statement by one that expires.
+        // Replaces the statement by one that a compaction drops.
         founder.send("eval", """
                         second = (((bundle 0) loadClass java.time.Duration) ofSeconds 1)
                         (service (servicereference network.mycelium.identity.Statements)) publish namespace beta ('' getBytes) $second""").ok();
+        founder.send("network", "compact").ok();
         founder.await("failing health").until(() -> health().contains("the tenant beta has deployments"));
         network.container("scale", "web.beta", "1").ok();
 
