@@ -81,6 +81,8 @@ class DoctorTest {
                 arguments("fake date 'echo 1970'", 1, "timedatectl set-ntp true"),
                 arguments("fake timedatectl 'echo no'", 0, "The clock is not synchronized"),
                 arguments("fake runc 'echo runc version 1.0.0~rc93'", 0, "require runc 1.1"),
+                arguments("fake runc 'exit 126'", 0, "runc does not run"),
+                arguments("mount -t tmpfs none /sys/fs/cgroup", 0, "mount -t cgroup2"),
                 arguments("fake uname '[ $1 = -s ] && echo Linux || echo 5.15.0-91'", 0, "require Linux 5.19"),
                 arguments("export MYCELIUM_JAVA_HOME=/nowhere", 1, "There is no Java 25"),
                 arguments(CLOSED.formatted("input", ""), 0, "Add the rule: iifname \"my-*\" accept"),
