@@ -33,6 +33,7 @@ final class JobRun {
     final Set<PeerId> credited = new HashSet<>();
 
     private final Map<PeerId, Integer> failures = new HashMap<>();
+    private final Map<PeerId, Long> failedAt = new HashMap<>();
     private final Map<PeerId, Long> pausedUntil = new HashMap<>();
 
     /// The place in line; lower is earlier.
@@ -56,13 +57,22 @@ final class JobRun {
         }
     }
 
-    /// Pauses a runner, and excludes it after three failures in a row.
-    void failed(PeerId runner, long now) {
+    /// Pauses a runner, and excludes it after three failures in a row. Attempts that ran together count once, because
+    /// one restart or broken link fails them all.
+    void failed(PeerId runner, long startedAt, long now) {
+        if (startedAt < failedAt.getOrDefault(runner, Long.MIN_VALUE)) {
+            return;
+        }
+        failedAt.put(runner, now);
         int count = failures.merge(runner, 1, Integer::sum);
         pausedUntil.put(runner, now + RETRY.delay(count - 1).toMillis());
         if (count >= MAX_FAILURES) {
             excluded.add(runner);
         }
+    }
+
+    void pause(PeerId runner, long now) {
+        pausedUntil.merge(runner, now + RETRY.delay(0).toMillis(), Math::max);
     }
 
     void succeeded(PeerId runner) {

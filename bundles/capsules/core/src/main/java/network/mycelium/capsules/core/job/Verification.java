@@ -127,7 +127,8 @@ final class Verification {
                 ? reason
                 : "The run on %s failed. %s".formatted(ports.name(attempt.runner), reason);
         switch (kind) {
-            case TRANSIENT -> job.failed(attempt.runner, now);
+            case TRANSIENT -> job.failed(attempt.runner, attempt.startedAt, now);
+            case PREEMPTED -> job.pause(attempt.runner, now);
             case DECLINED -> job.excluded.add(attempt.runner);
             case REFUSED -> task.refused.add(attempt.runner);
         }
@@ -137,7 +138,8 @@ final class Verification {
                 slots.release(attempt.slot);
             }
         }
-        if (attempt.asked && attempt.vote == null && kind == FailureKind.TRANSIENT && job.spec.verify() > 1) {
+        boolean isAbsent = kind == FailureKind.TRANSIENT || kind == FailureKind.PREEMPTED;
+        if (attempt.asked && attempt.vote == null && isAbsent && job.spec.verify() > 1) {
             report(attempt.runner, Conduct.ABSENT, "it did not reveal its result of the job " + job.spec.id());
         }
         withdraw(attempt, now);
@@ -240,7 +242,7 @@ final class Verification {
                 ports.note(
                         task.job.spec.id(),
                         "%s%s did not finish in time.".formatted(task.label(), ports.name(attempt.runner)));
-                task.job.failed(attempt.runner, now);
+                task.job.failed(attempt.runner, attempt.startedAt, now);
                 task.withdrawn.add(attempt.runner);
                 close(attempt, now);
             } else {

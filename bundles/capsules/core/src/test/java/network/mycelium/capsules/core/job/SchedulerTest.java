@@ -15,6 +15,8 @@ import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// The order of jobs, and their use of capacity.
 class SchedulerTest {
@@ -39,6 +41,26 @@ class SchedulerTest {
         assertThat(network.member("oak").runs).isBetween(200, 300);
         assertThat(network.self.runs).isZero();
         network.assertNothingStays();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"TRANSIENT, 2", "PREEMPTED, 5"})
+    void a_job_outlasts_events_that_stop_all_tasks_of_a_member_that_it_needs(FailureKind kind, int events) {
+        for (String name : List.of("oak", "elm")) {
+            network.member(name).cpus = 4;
+            network.member(name).runMillis = 600_000;
+        }
+        // Too small to take a task, so that the job needs both members.
+        network.self.cpus = 0;
+        Cid job = network.submit(4, 2);
+
+        for (int i = 0; i < events; i++) {
+            network.time.run(Duration.ofSeconds(30));
+            network.failAll("oak", kind);
+        }
+
+        assertThat(network.finish(job).runners()).contains(network.member("oak").id);
+        assertThat(network.member("oak").runs).isEqualTo(4 * (events + 1));
     }
 
     @Test

@@ -182,6 +182,13 @@ final class SimulatedRunners implements SchedulerPorts {
         endGrants(node, 0);
     }
 
+    /// Fails all attempts of a member that stays reachable.
+    void failAll(String name, FailureKind kind) {
+        open.values().stream()
+                .filter(one -> one.runner().equals(member(name).id))
+                .forEach(one -> later(() -> scheduler.failed(one.attempt(), kind, "Stopped.")));
+    }
+
     /// Cuts a member off silently. Only the end of its grants shows it.
     void partition(String name) {
         member(name).reachable = false;

@@ -214,7 +214,7 @@ final class Dispatcher implements AutoCloseable {
             } catch (IOException | ExecutionException | RuntimeException e) {
                 fail(FailureKind.TRANSIENT, Texts.sentence(e));
             } catch (InterruptedException _) {
-                fail(FailureKind.TRANSIENT, "Its grant ended.");
+                fail(FailureKind.PREEMPTED, "Its grant ended.");
             }
         }
 

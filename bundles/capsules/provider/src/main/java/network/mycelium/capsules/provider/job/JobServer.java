@@ -172,7 +172,7 @@ final class JobServer implements AutoCloseable {
         } catch (IOException e) {
             link.refuse(refusal(FailureKind.TRANSIENT, Texts.sentence(e)));
         } catch (InterruptedException _) {
-            link.refuse(refusal(FailureKind.TRANSIENT, "Its grant ended, or its component stopped."));
+            link.refuse(refusal(FailureKind.PREEMPTED, JobWire.PREEMPTED));
         } finally {
             tasks.remove(key);
             link.close();
@@ -181,7 +181,7 @@ final class JobServer implements AutoCloseable {
 
     private static JobReply.Builder refusal(FailureKind kind, String reason) {
         JobReply.Type type = switch (kind) {
-            case TRANSIENT -> JobReply.Type.FAILED;
+            case TRANSIENT, PREEMPTED -> JobReply.Type.FAILED;
             case DECLINED -> JobReply.Type.DECLINED;
             case REFUSED -> JobReply.Type.REFUSED;
         };

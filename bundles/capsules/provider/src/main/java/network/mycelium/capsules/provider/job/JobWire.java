@@ -19,6 +19,9 @@ import network.mycelium.support.protobuf.StrictParser;
 /// The framing and the limits of `/mycelium/job/1`, which `job.proto` describes.
 final class JobWire {
     static final String PROTOCOL = "/mycelium/job/1";
+    /// The reason of a `FAILED` that does not count against the runner. Runners of all releases send this text.
+    static final String PREEMPTED = "Its grant ended, or its component stopped.";
+
     static final int CHUNK_BYTES = 32 << 10;
     static final int MAX_LIST = 1024;
 

@@ -113,7 +113,7 @@ final class RemoteExecution implements Execution {
             reply = link.next();
         }
         FailureKind kind = switch (reply.getType()) {
-            case FAILED -> FailureKind.TRANSIENT;
+            case FAILED -> reply.getReason().equals(JobWire.PREEMPTED) ? FailureKind.PREEMPTED : FailureKind.TRANSIENT;
             case DECLINED -> FailureKind.DECLINED;
             case REFUSED -> FailureKind.REFUSED;
             default -> null;
