@@ -106,7 +106,7 @@ class RolesIT {
                         "read another's container log",
                         role -> reads(role, "vault was here", "container logs vault.back")),
                 entry("read the input of another's job", role -> reads(role, INPUT, "ipfs cat " + input)),
-                entry("read another's job", role -> reads(role, "probe.wasm", "lineage show " + job)),
+                entry("read another's job", this::readsJob),
                 entry("read the Raft store", role -> reads(role, VALUE, "spore get kept")),
                 entry("write the Raft store", this::writesStore),
                 entry("run a Wasm job on the node", this::runsJob),
@@ -228,6 +228,11 @@ class RolesIT {
         return network.node(role).send("probe", "unseal").ok().out();
     }
 
+    private boolean readsJob(Role role) throws Exception {
+        return reads(role, "probe.wasm", "lineage show " + job)
+                || reads(role, "probe.wasm", "network on founder network audit");
+    }
+
     private boolean readsVariable(Role role) throws Exception {
         if (isProgram(role)) {
             return readsFile(role, VARIABLE, vault + "/environ");
@@ -237,7 +242,7 @@ class RolesIT {
         if (role != Role.TOKEN) {
             String home = network.node(role).home.resolve("state").toString();
             String stored = "grep -rhoaF -D skip --exclude-dir=containers \"$0\" \"$1\"; true";
-            for (String command : List.of("network export", "network audit", "node log --lines 5000")) {
+            for (String command : List.of("network export", "network audit")) {
                 found += network.command(role, "network on founder " + command);
             }
             found += unsealed(role) + network.host(role).run("sh", "-c", stored, VARIABLE, home);

@@ -11,7 +11,7 @@ final class VariableValues {
     private static final Pattern COMMAND = Pattern.compile("\\bdeploy['\"]?(?=[ \\t])");
     private static final Pattern OPTION = Pattern.compile("['\"]?(-e|--env|--set)['\"]?");
     private static final Pattern SEPARATE = Pattern.compile("(['\"]?)[^=]*+=");
-    private static final Pattern ATTACHED = Pattern.compile("(['\"]?)(-e|--env=|--set=)[^=]++=");
+    private static final Pattern ATTACHED = Pattern.compile("(['\"]?)(-e=?|--env=|--set=)[^=]++=");
 
     private VariableValues() {}
 

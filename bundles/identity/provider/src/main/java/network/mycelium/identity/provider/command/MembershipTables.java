@@ -11,6 +11,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.NetworkIdentity.AuditEntry;
 import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Shown;
 import network.mycelium.node.command.Table;
@@ -56,8 +57,11 @@ final class MembershipTables {
 
     static Object audit(NetworkIdentity identity, Arguments a) throws IdentityException {
         if (!a.has("--check")) {
+            boolean isWhole = a.access().compareTo(Access.STANDARD) >= 0;
             return page(
-                    identity.audit(), a.number("--lines", Integer.MAX_VALUE), a.number("--before", Integer.MAX_VALUE));
+                    isWhole ? identity.audit() : withoutArguments(identity.audit()),
+                    a.number("--lines", Integer.MAX_VALUE),
+                    a.number("--before", Integer.MAX_VALUE));
         }
         if (a.has("--lines") || a.has("--before")) {
             throw new UsageException("Option --check cannot be combined with --lines or --before.");
@@ -66,6 +70,24 @@ final class MembershipTables {
         identity.checkAudit()
                 .forEach(w -> table.row(w.member(), w.entries(), w.agrees() ? "agrees" : "THE LOG WAS REWRITTEN"));
         return table;
+    }
+
+    /// What a caller typed may be a job's input or a password, and the error of a command may quote it.
+    private static List<AuditEntry> withoutArguments(List<AuditEntry> all) {
+        return all.stream()
+                .map(entry -> entry.deed().actor().isEmpty()
+                        ? entry
+                        : new AuditEntry(entry.number(), entry.time(), withoutArguments(entry.deed()), entry.hash()))
+                .toList();
+    }
+
+    private static NetworkIdentity.Deed withoutArguments(NetworkIdentity.Deed deed) {
+        return new NetworkIdentity.Deed(
+                deed.actor(),
+                deed.fingerprint(),
+                deed.action(),
+                deed.details().replaceFirst("(?s)\\s.*", " ..."),
+                deed.outcome().replaceFirst("(?s):.*", ""));
     }
 
     private static Object page(List<AuditEntry> all, int lines, int before) {
