@@ -58,8 +58,7 @@ final class RunnerLoader implements AutoCloseable {
             users++;
         }
         try {
-            Optional<JobRunner> present = find(kind);
-            var use = new Use(present.isPresent() ? present.get() : load(kind));
+            var use = new Use(leased(kind));
             found = true;
             return use;
         } finally {
@@ -67,6 +66,25 @@ final class RunnerLoader implements AutoCloseable {
                 leave();
             }
         }
+    }
+
+    /// A runner that is present may be about to go: it lingers, or has another holder.
+    private JobRunner leased(String kind) throws TaskFailure, InterruptedException {
+        Optional<JobRunner> present = find(kind);
+        if (present.isPresent() && !needsLease(kind)) {
+            return present.get();
+        }
+        try {
+            return load(kind);
+        } catch (TaskFailure e) {
+            // Another component may provide this kind.
+            return find(kind).orElseThrow(() -> e);
+        }
+    }
+
+    private synchronized boolean needsLease(String kind) {
+        return COMPONENTS.containsKey(kind)
+                && !(leases.containsKey(kind) && leases.get(kind).isDone());
     }
 
     private void leave() {

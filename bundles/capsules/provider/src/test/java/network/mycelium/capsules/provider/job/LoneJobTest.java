@@ -68,6 +68,14 @@ class LoneJobTest {
     }
 
     @Test
+    void a_job_leases_its_runner_though_that_is_loaded_already() throws Exception {
+        node.run("--input books cat:books").ok();
+        node.run("--input books copy:books").ok();
+
+        assertThat(node.leases.held).containsExactly("wasm");
+    }
+
+    @Test
     void a_repeated_job_comes_from_the_cache_unless_something_changed() throws Exception {
         node.run("--input books cat:books").ok();
         Answer cached = node.run("--input books cat:books").ok();

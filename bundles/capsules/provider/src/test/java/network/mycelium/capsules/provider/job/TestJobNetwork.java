@@ -191,6 +191,7 @@ final class TestJobNetwork implements AutoCloseable {
         final IpfsNode content;
         final JobNode jobs;
         volatile JobSettings settings = new JobSettings(true, Access.FULL, 0.3, Duration.ofDays(1), 1000);
+        final FakeLeases leases = new FakeLeases();
         volatile boolean diskFull;
         /// A changed node that does not act as the guest that it is.
         volatile boolean deniesBeingGuest;
@@ -216,7 +217,7 @@ final class TestJobNetwork implements AutoCloseable {
             for (PeerId other : running.keySet()) {
                 host.connect(other, List.of());
             }
-            ComponentManager components = Fakes.of(ComponentManager.class, Map.of());
+            ComponentManager components = Fakes.of(ComponentManager.class, Map.of("acquireLater", leases::grant));
             NetworkIdentity own = Fakes.of(
                     NetworkIdentity.class,
                     Map.of(
