@@ -21,6 +21,8 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.node.command.Access;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Operators come, go and are replaced, and what they said with them.
 @Timeout(300)
@@ -103,6 +105,33 @@ class NetworkChartersTest extends TestNodes {
         awaitHolds(founder, "d0");
         say(founder, "more", "run");
         assertThat(founder.statements.proposals()).hasSize(Limits.PROPOSALS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_lower_rule_puts_no_open_proposal_into_effect(boolean byRemoval) throws Exception {
+        TestNode founder = founder();
+        TestNode bob = operator(founder, "bob");
+        say(founder, "approved", "yes");
+        await().until(() -> !bob.statements.proposals().isEmpty());
+        bob.statements.approve("directive", "approved");
+        awaitHolds(founder, "approved");
+        say(founder, "approved", "no");
+        say(founder, "new", "no");
+
+        founder.charters.propose(
+                byRemoval ? new Change.Remove(bob.swarm.id(), Keep.ALL, true) : new Change.Decide("*", 1, null),
+                code(0));
+        say(founder, "later", "yes");
+
+        awaitHolds(bob, "later");
+        for (TestNode node : List.of(founder, bob)) {
+            assertThat(node.statements.of("directive"))
+                    .extracting(one -> one.key() + "=" + new String(one.body(), UTF_8))
+                    .containsExactly("approved=yes", "later=yes");
+            assertThat(node.statements.proposals()).isEmpty();
+            assertThat(node.identity.members()).hasSize(2);
+        }
     }
 
     @Test

@@ -1,17 +1,20 @@
 package network.mycelium.identity.core.signer;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
+import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
@@ -300,8 +303,23 @@ public final class NextCharter {
     /// Closes the past: one list of all that holds takes the place of all lists, and nothing else that was said before
     /// counts any more. That makes tombstones needless.
     public NextCharter close() {
+        return close(store.holding().all());
+    }
+
+    /// A lower rule would put open proposals into effect, also one that has lost to the statement in effect. If so,
+    /// this closes the past without them: nothing else voids a valid signature.
+    public NextCharter withoutProposals() {
+        Set<Document<Statement>> open =
+                store.holding().proposals().stream().map(Held::document).collect(Collectors.toSet());
+        return !open.isEmpty()
+                        && preview().comesBack().stream().map(Held::document).anyMatch(open::contains)
+                ? close(store.withoutProposals(draft, lists))
+                : this;
+    }
+
+    private NextCharter close(Collection<Held> standing) {
         Set<Hash> all = new HashSet<>();
-        store.holding().all().stream()
+        standing.stream()
                 .filter(held -> !Tombstones.isTombstone(held.statement()))
                 .forEach(held -> all.add(held.document().hash()));
         RootList list = RootList.of(all);

@@ -17,6 +17,7 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signed;
 import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.state.Pin;
@@ -215,13 +216,23 @@ public final class DocumentStore {
     ///
     /// @param known the lists of its roots that are not kept here yet
     public Preview preview(Charter next, Collection<RootList> known) {
+        return Preview.between(kept.statements, under(next, known, kept.statements.all()), next);
+    }
+
+    /// What would hold under a charter that follows the tip, if the open proposals were gone.
+    public List<Held> withoutProposals(Charter next, Collection<RootList> known) {
+        List<Entry> decided =
+                kept.statements.all().stream().filter(entry -> entry.satisfied).toList();
+        return under(next, known, decided).holders().stream().map(Entry::held).toList();
+    }
+
+    private StatementBook under(Charter next, Collection<RootList> known, Collection<Entry> statements) {
         List<Document<Charter>> path = new ArrayList<>(holding().path());
         byte[] bytes = next.toBytes();
         path.add(new Document<>(next, bytes, Hash.sha256(bytes)));
         Map<Hash, RootList> all = new HashMap<>(kept.lists.all());
         known.forEach(list -> all.put(list.root(), list));
-        var then = new StatementBook(new Authority(path, all), kept.statements.all());
-        return Preview.between(kept.statements, then, next);
+        return new StatementBook(new Authority(path, all), statements);
     }
 
     /// Another store with the same content.

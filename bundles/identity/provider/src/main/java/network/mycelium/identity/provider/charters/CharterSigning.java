@@ -109,7 +109,9 @@ public final class CharterSigning {
         NextCharter after = NextCharter.after(store, attempt, clock.millis());
         NextCharter changed = changed(after, store, change, present);
         // Closing the past lists all that stands by itself, and may have no second root.
-        return valid(() -> change instanceof Change.Close ? changed : changed.standing(stands(changed, keep(change))));
+        return valid(() -> change instanceof Change.Close
+                ? changed
+                : changed.standing(stands(changed, keep(change))).withoutProposals());
     }
 
     private static NextCharter changed(NextCharter after, DocumentStore store, Change change, Set<Key> present)
