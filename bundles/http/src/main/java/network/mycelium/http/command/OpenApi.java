@@ -143,13 +143,6 @@ final class OpenApi {
             properties.put("words", words(route));
         }
         Map<String, Map<String, Object>> options = options(route);
-        CommandRoutes.options(route).forEach((name, option) -> {
-            Map<String, Object> schema = options.get(name.substring("--".length()));
-            if (schema != null && option.repeated()) {
-                schema.put("type", List.of("string", "array"));
-                schema.put("items", Map.of("type", "string"));
-            }
-        });
         if (!options.isEmpty()) {
             properties.put("options", Map.of("type", "object", "properties", options, "additionalProperties", false));
         }

@@ -13,6 +13,9 @@ public final class SecretVariables {
     /// The name of a secret or configuration value that `deploy` has made of a variable or a file.
     public static final Pattern GENERATED = Pattern.compile("(?<![\\w.-])[\\w.-]{1,49}\\.auto-[0-9a-f]{8}(?![\\w.-])");
 
+    /// The name of a secret that has the other variables of one container.
+    public static final Pattern SEALED = Pattern.compile(".+\\.variables-[0-9a-f]{8}");
+
     private static final Pattern SECRET =
             Pattern.compile("(?s)(.*_)?([a-z0-9]*(password|passwd|passphrase|secret|token)"
                     + "|pass|pwd|credentials?|(private|api|access|signing)_?key)s?(_.*)?");

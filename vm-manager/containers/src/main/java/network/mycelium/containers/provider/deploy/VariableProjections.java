@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Program;
@@ -20,7 +19,6 @@ import network.mycelium.containers.core.document.Document;
 /// Converts between the two forms of a deployment's fields. In the open form, each container has its variables under
 /// `environment`. In the sealed form, it has a projection of a generated secret instead.
 public final class VariableProjections {
-    private static final Pattern GENERATED = Pattern.compile(".+\\.variables-[0-9a-f]{8}");
     private static final String ENVIRONMENT = "environment";
     private static final String SETUP = "setup";
     private static final String PROJECTIONS = "projections";
@@ -31,7 +29,7 @@ public final class VariableProjections {
     private VariableProjections() {}
 
     public static boolean isGenerated(String secret) {
-        return GENERATED.matcher(secret).matches();
+        return SecretVariables.SEALED.matcher(secret).matches();
     }
 
     /// How the names of a deployment's generated secrets begin: with the namespace, as those of a tenant must.

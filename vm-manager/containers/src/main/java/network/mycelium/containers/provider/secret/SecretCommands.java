@@ -13,11 +13,10 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
-import network.mycelium.containers.provider.deploy.SealedVariables;
-import network.mycelium.containers.provider.deploy.VariableProjections;
-import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -121,12 +120,14 @@ public final class SecretCommands implements CommandGroup {
 
     /// A generated secret is the only copy of its variables.
     private void requireUnused(String name) {
-        if (!VariableProjections.isGenerated(name)) {
+        if (!SecretVariables.SEALED.matcher(name).matches()) {
             return;
         }
         for (Directive directive : NetworkIdentity.needed(director).directives()) {
-            if (Directed.document(directive).isPresent()
-                    && SealedVariables.usedBy(directive).contains(name)) {
+            Stream<String> documents = Stream.concat(
+                    directive.settings().values().stream(),
+                    directive.rollout().stream().flatMap(rollout -> rollout.before().values().stream()));
+            if (documents.anyMatch(document -> document.contains(name))) {
                 throw new IllegalStateException(
                         "%s has variables of %s. Change them with `deploy %2$s --env`; `undeploy %2$s` removes them."
                                 .formatted(name, directive.instance()));

@@ -12,7 +12,9 @@ final class FakeLeases {
     /// The components whose leases are open.
     final List<Object> held = new CopyOnWriteArrayList<>();
 
-    CompletableFuture<Lease> grant(List<Object> arguments) {
+    /// Answers `acquireLater`. The fake hands the future on to its caller.
+    @SuppressWarnings("FutureReturnValueIgnored")
+    Object grant(List<Object> arguments) {
         Object component = arguments.getFirst();
         held.add(component);
         return CompletableFuture.completedFuture(
