@@ -152,7 +152,12 @@ class ComposeIT {
                 .hasSize(2)
                 .allSatisfy(secret -> assertThat(
                                 network.container("secret", "remove", secret).err())
-                        .contains("has variables of site"));
+                        .contains("has variables or a file of site"));
+        assertThat(secrets("DB_PASSWORD.auto"))
+                .isNotEmpty()
+                .allSatisfy(secret -> assertThat(
+                                network.container("secret", "remove", secret).err())
+                        .contains("has variables or a file of site"));
 
         String export = node.send("network", "export").ok().out();
         Path edited = Files.writeString(temp.resolve("export.json"), export.replace("tulip", "daisy"));

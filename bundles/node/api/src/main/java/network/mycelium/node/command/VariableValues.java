@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Hides the values of the variables that `deploy` sets. They are stored encrypted, and members that may not decrypt
-/// them can read logs.
+/// Hides the values of the variables that `deploy` sets. They are stored encrypted, and must not stay readable in logs.
 final class VariableValues {
     private static final Pattern COMMAND = Pattern.compile("\\bdeploy['\"]?(?=[ \\t])");
     private static final Pattern OPTION = Pattern.compile("['\"]?(-e|--env|--set)['\"]?");

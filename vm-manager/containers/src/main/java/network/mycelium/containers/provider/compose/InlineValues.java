@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.RefusedException;
 import network.mycelium.containers.ContainerSecrets.Kind;
@@ -24,6 +23,7 @@ import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.compose.translate.ValueNames;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.SealedStatements.Readers;
@@ -135,7 +135,7 @@ public final class InlineValues implements ValueNames {
         if (candidates.isEmpty()) {
             return;
         }
-        Set<String> used = namesIn(director.directives().stream().flatMap(InlineValues::documents));
+        Set<String> used = namesIn(director.directives().stream().flatMap(Directed::withRollback));
         for (Kind kind : Kind.values()) {
             for (String name : stored(kind).filter(candidates::contains).toList()) {
                 if (!used.contains(name)) {
@@ -148,14 +148,7 @@ public final class InlineValues implements ValueNames {
     private Set<String> usedBy(String instance) {
         return namesIn(director.directives().stream()
                 .filter(directive -> directive.key().equals(DeploymentDirectives.key(instance)))
-                .flatMap(InlineValues::documents));
-    }
-
-    /// The current one, and the one that a rollback restores.
-    private static Stream<String> documents(Directive directive) {
-        return Stream.concat(
-                directive.settings().values().stream(),
-                directive.rollout().stream().flatMap(rollout -> rollout.before().values().stream()));
+                .flatMap(Directed::withRollback));
     }
 
     private static Set<String> namesIn(Stream<String> documents) {

@@ -181,7 +181,7 @@ public final class DeploymentParts implements DesiredKind {
             @Override
             public void run(boolean force) throws Exception {
                 if (!force) {
-                    variables.requireSecrets(wanted.deployment());
+                    variables.requireValues(wanted.deployment());
                 }
                 // Computed again, because other deployments may have taken addresses meanwhile.
                 Document ready = preparation.prepare(directing.changed(said, true), directing);

@@ -1,6 +1,7 @@
 package network.mycelium.containers.provider.deploy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.mycelium.identity.SealedStatements.CONFIG;
 import static network.mycelium.identity.SealedStatements.SECRET;
 
 import java.lang.System.Logger;
@@ -119,13 +120,19 @@ public record SealedVariables(DeploymentDirectives directing, SealedStatements s
         return new Sealing(directing.changed(sealed.fields(), true), added);
     }
 
-    /// An export only names the secret of a variable that looks secret, and `undeploy` removes that secret.
-    public void requireSecrets(Deployment deployment) {
-        for (Deployment.Given given : deployment.secrets()) {
-            if (SecretVariables.GENERATED.matcher(given.name()).matches() && stored().noneMatch(given.name()::equals)) {
+    /// An export only names the value of a file, or of a variable that looks secret, and `undeploy` removes that value.
+    public void requireValues(Deployment deployment) {
+        require(SECRET, deployment.secrets());
+        require(CONFIG, deployment.config());
+    }
+
+    private void require(String kind, List<Deployment.Given> values) {
+        for (Deployment.Given given : values) {
+            if (SecretVariables.GENERATED.matcher(given.name()).matches()
+                    && store.of(kind).stream().map(Statement::key).noneMatch(given.name()::equals)) {
                 throw new IllegalStateException(
-                        "The secret %s was removed with its deployment. Store its value again with `container secret set %1$s`."
-                                .formatted(given.name()));
+                        "The value %s was removed with its deployment. Store it again with `container %s set %1$s`."
+                                .formatted(given.name(), kind.equals(SECRET) ? "secret" : "config"));
             }
         }
     }
@@ -142,9 +149,7 @@ public record SealedVariables(DeploymentDirectives directing, SealedStatements s
 
     /// The generated secrets of a deployment, and of the one that its rollback restores.
     public static Set<String> usedBy(Directive directive) {
-        Stream<String> before = directive.rollout().stream()
-                .flatMap(rollout -> Stream.ofNullable(rollout.before().get(Directed.setting(directive.instance()))));
-        return Stream.concat(Directed.document(directive).stream(), before)
+        return Directed.withRollback(directive)
                 .map(text -> VariableProjections.secrets(Document.parse(text).deployment()))
                 .flatMap(secrets -> secrets.values().stream())
                 .collect(Collectors.toCollection(TreeSet::new));

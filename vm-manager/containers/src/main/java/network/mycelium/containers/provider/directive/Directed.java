@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
@@ -42,6 +43,13 @@ public final class Directed {
         return directive.component().equals(COMPONENT) && !directive.instance().isEmpty()
                 ? Optional.ofNullable(directive.settings().get(setting(directive.instance())))
                 : Optional.empty();
+    }
+
+    /// The document of a deployment, and the one that its rollback restores.
+    public static Stream<String> withRollback(Directive directive) {
+        Stream<String> before = directive.rollout().stream()
+                .flatMap(rollout -> Stream.ofNullable(rollout.before().get(setting(directive.instance()))));
+        return Stream.concat(document(directive).stream(), before);
     }
 
     /// The document as one instance runs it: for `DEPLOYMENT.ORDINAL` of a stateful deployment, with that ordinal.

@@ -13,10 +13,12 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.SecretVariables;
+import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
@@ -112,24 +114,21 @@ public final class SecretCommands implements CommandGroup {
                 .argument("NAME", "The value to remove")
                 .example("old-value")
                 .runs(a -> {
-                    requireUnused(a.text("NAME"));
+                    requireUnused(a.text("NAME"), SecretVariables.SEALED, SecretVariables.GENERATED);
                     new SecretService(store()).remove(SecretService.kind(kind), a.text("NAME"));
                     return told(kind, a.text("NAME"));
                 });
     }
 
-    /// A generated secret is the only copy of its variables.
-    private void requireUnused(String name) {
-        if (!SecretVariables.SEALED.matcher(name).matches()) {
+    /// A generated value is the only copy of its variables or its file.
+    private void requireUnused(String name, Pattern... generated) {
+        if (Stream.of(generated).noneMatch(pattern -> pattern.matcher(name).matches())) {
             return;
         }
         for (Directive directive : NetworkIdentity.needed(director).directives()) {
-            Stream<String> documents = Stream.concat(
-                    directive.settings().values().stream(),
-                    directive.rollout().stream().flatMap(rollout -> rollout.before().values().stream()));
-            if (documents.anyMatch(document -> document.contains(name))) {
+            if (Directed.withRollback(directive).anyMatch(document -> document.contains(name))) {
                 throw new IllegalStateException(
-                        "%s has variables of %s. Change them with `deploy %2$s --env`; `undeploy %2$s` removes them."
+                        "%s has variables or a file of %s. Change them with `deploy`; `undeploy %2$s` removes them."
                                 .formatted(name, directive.instance()));
             }
         }
@@ -176,7 +175,7 @@ public final class SecretCommands implements CommandGroup {
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage(), e);
         }
-        requireUnused(name);
+        requireUnused(name, SecretVariables.SEALED);
         var readers = new Readers(
                 arguments.get("--min-access", Access.class),
                 arguments.list("--roles", ""),

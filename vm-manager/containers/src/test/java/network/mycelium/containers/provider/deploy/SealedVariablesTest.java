@@ -23,6 +23,7 @@ import network.mycelium.node.Fakes;
 import network.mycelium.node.command.Access;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -91,6 +92,14 @@ class SealedVariablesTest {
             }
         }
         return variables;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"secrets, secret", "config, config"})
+    void an_export_whose_generated_value_was_removed_is_refused(String field, String command) {
+        assertThatThrownBy(() -> apply(web("'%s': [{'name': 'site.auto-0123abcd', 'file': '/a'}]".formatted(field))))
+                .hasMessageContaining("`container %s set site.auto-0123abcd`", command);
+        assertThat(directives).isEmpty();
     }
 
     @Test
