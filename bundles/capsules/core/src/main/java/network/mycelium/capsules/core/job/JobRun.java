@@ -15,6 +15,7 @@ import network.mycelium.support.rate.Backoff;
 /// The tasks of one job that have not ended, and what its runners have done so far.
 final class JobRun {
     private static final int MAX_FAILURES = 3;
+    private static final int MAX_PREEMPTIONS = 10;
     private static final Backoff RETRY = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
     final JobSpec spec;
@@ -33,6 +34,7 @@ final class JobRun {
     final Set<PeerId> credited = new HashSet<>();
 
     private final Map<PeerId, Integer> failures = new HashMap<>();
+    private final Map<PeerId, Integer> preemptions = new HashMap<>();
     private final Map<PeerId, Long> failedAt = new HashMap<>();
     private final Map<PeerId, Long> pausedUntil = new HashMap<>();
 
@@ -60,23 +62,29 @@ final class JobRun {
     /// Pauses a runner, and excludes it after three failures in a row. Attempts that ran together count once, because
     /// one restart or broken link fails them all.
     void failed(PeerId runner, long startedAt, long now) {
+        count(failures, MAX_FAILURES, runner, startedAt, now);
+    }
+
+    /// An owner may pause often, but a runner that only ever says so must not hold a job for ever.
+    void preempted(PeerId runner, long startedAt, long now) {
+        count(preemptions, MAX_PREEMPTIONS, runner, startedAt, now);
+    }
+
+    private void count(Map<PeerId, Integer> counts, int limit, PeerId runner, long startedAt, long now) {
         if (startedAt < failedAt.getOrDefault(runner, Long.MIN_VALUE)) {
             return;
         }
         failedAt.put(runner, now);
-        int count = failures.merge(runner, 1, Integer::sum);
+        int count = counts.merge(runner, 1, Integer::sum);
         pausedUntil.put(runner, now + RETRY.delay(count - 1).toMillis());
-        if (count >= MAX_FAILURES) {
+        if (count >= limit) {
             excluded.add(runner);
         }
     }
 
-    void pause(PeerId runner, long now) {
-        pausedUntil.merge(runner, now + RETRY.delay(0).toMillis(), Math::max);
-    }
-
     void succeeded(PeerId runner) {
         failures.remove(runner);
+        preemptions.remove(runner);
     }
 
     boolean isPaused(PeerId runner, long now) {

@@ -128,7 +128,7 @@ final class Verification {
                 : "The run on %s failed. %s".formatted(ports.name(attempt.runner), reason);
         switch (kind) {
             case TRANSIENT -> job.failed(attempt.runner, attempt.startedAt, now);
-            case PREEMPTED -> job.pause(attempt.runner, now);
+            case PREEMPTED -> job.preempted(attempt.runner, attempt.startedAt, now);
             case DECLINED -> job.excluded.add(attempt.runner);
             case REFUSED -> task.refused.add(attempt.runner);
         }

@@ -64,6 +64,22 @@ class SchedulerTest {
     }
 
     @Test
+    void a_member_that_only_ever_reports_preemption_gets_no_further_task() {
+        network.member("oak").cpus = 4;
+        network.member("elm").cpus = 0;
+        network.member("oak").runMillis = 3_600_000;
+        network.self.cpus = 0;
+        network.submit(1, 1);
+
+        for (int i = 0; i < 15; i++) {
+            network.time.run(Duration.ofSeconds(30));
+            network.failAll("oak", FailureKind.PREEMPTED);
+        }
+
+        assertThat(network.member("oak").runs).isEqualTo(10);
+    }
+
+    @Test
     void a_long_job_returns_its_grants_now_and_then() {
         lone.self.runMillis = 60_000;
         lone.finish(lone.submit(20, 1));

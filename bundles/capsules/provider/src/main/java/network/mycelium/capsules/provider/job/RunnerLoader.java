@@ -1,5 +1,6 @@
 package network.mycelium.capsules.provider.job;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ final class RunnerLoader implements AutoCloseable {
     /// Longer than a Wasm worker stays warm.
     static final Duration LINGER = Duration.ofMinutes(2);
 
+    private static final System.Logger LOG = System.getLogger(RunnerLoader.class.getName());
     private static final Map<String, String> COMPONENTS = Map.of(Program.WASM, "wasm", Program.IMAGE, "containers");
     private static final Duration REGISTRATION = Duration.ofSeconds(30);
 
@@ -78,7 +80,9 @@ final class RunnerLoader implements AutoCloseable {
             return load(kind);
         } catch (TaskFailure e) {
             // Another component may provide this kind.
-            return find(kind).orElseThrow(() -> e);
+            JobRunner other = find(kind).orElseThrow(() -> e);
+            LOG.log(Level.WARNING, "The runner of {0} may be unloaded during a task: {1}", kind, e.getMessage());
+            return other;
         }
     }
 
