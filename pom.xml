@@ -21,34 +21,34 @@
     <module>bnd/lint</module>
     <module>bnd/checks</module>
     <module>bnd/commands</module>
-    <module>bundles/testing</module>
+    <module>itests/testing</module>
     <module>minimal-core/files</module>
-    <module>bundles/support</module>
+    <module>bundles/lib/support</module>
     <module>minimal-core/backup</module>
     <module>minimal-core/launcher</module>
-    <module>bundles/node/api</module>
-    <module>bundles/node/provider</module>
+    <module>bundles/core/node/api</module>
+    <module>bundles/core/node/provider</module>
     <module>repository-index/api</module>
     <module>repository-index/provider</module>
     <module>component-manager/api</module>
-    <module>bundles/storage/api</module>
-    <module>bundles/storage/provider</module>
+    <module>bundles/core/storage/api</module>
+    <module>bundles/core/storage/provider</module>
     <module>component-manager/provider</module>
-    <module>bundles/schemas</module>
-    <module>bundles/tar</module>
-    <module>bundles/sandbox</module>
-    <module>bundles/libp2p/api</module>
-    <module>bundles/libp2p/core</module>
-    <module>bundles/libp2p/provider</module>
-    <module>bundles/libp2p/mdns</module>
-    <module>bundles/libp2p/native-signatures</module>
-    <module>bundles/simulation</module>
-    <module>bundles/identity/api</module>
-    <module>bundles/identity/core</module>
-    <module>bundles/identity/provider</module>
-    <module>bundles/libp2p/nat</module>
-    <module>bundles/libp2p/portmap</module>
-    <module>bundles/libp2p/websocket</module>
+    <module>itests/schemas</module>
+    <module>bundles/lib/tar</module>
+    <module>bundles/lib/sandbox</module>
+    <module>bundles/core/libp2p/api</module>
+    <module>bundles/core/libp2p/core</module>
+    <module>bundles/core/libp2p/provider</module>
+    <module>bundles/core/libp2p/mdns</module>
+    <module>bundles/core/libp2p/native-signatures</module>
+    <module>bundles/lib/simulation</module>
+    <module>bundles/core/identity/api</module>
+    <module>bundles/core/identity/core</module>
+    <module>bundles/core/identity/provider</module>
+    <module>bundles/core/libp2p/nat</module>
+    <module>bundles/core/libp2p/portmap</module>
+    <module>bundles/core/libp2p/websocket</module>
     <module>spores/api</module>
     <module>spores/core</module>
     <module>spores/provider</module>
@@ -73,9 +73,9 @@
     <module>vm-manager/images</module>
     <module>vm-manager/network</module>
     <module>vm-manager/secrets</module>
-    <module>vm-manager/disk</module>
-    <module>vm-manager/link</module>
-    <module>vm-manager/qemu</module>
+    <module>vm-manager/machines/disk</module>
+    <module>vm-manager/machines/link</module>
+    <module>vm-manager/machines/qemu</module>
     <module>vm-manager/containers</module>
     <module>repository-index/peers</module>
     <module>repository-index/maven</module>
@@ -83,34 +83,34 @@
     <module>minimal-core/updater</module>
     <module>bundles/backup</module>
     <module>component-manager/director</module>
-    <module>bundles/shell/api</module>
-    <module>bundles/shell/provider</module>
-    <module>bundles/shell/ssh</module>
-    <module>bundles/remote</module>
-    <module>bundles/https/api</module>
-    <module>bundles/http</module>
-    <module>bundles/dashboard</module>
-    <module>bundles/trust/api</module>
-    <module>bundles/trust/provider</module>
-    <module>bundles/mycorrhiza/api</module>
-    <module>bundles/mycorrhiza/core</module>
-    <module>bundles/mycorrhiza/market</module>
-    <module>bundles/mycorrhiza/mesh</module>
-    <module>bundles/mycorrhiza/simulate</module>
-    <module>bundles/capsules/api</module>
-    <module>bundles/capsules/core</module>
-    <module>bundles/capsules/provider</module>
-    <module>bundles/capsules/wasm</module>
+    <module>bundles/core/shell/api</module>
+    <module>bundles/core/shell/provider</module>
+    <module>bundles/core/shell/ssh</module>
+    <module>bundles/core/remote</module>
+    <module>bundles/interfaces/https/api</module>
+    <module>bundles/interfaces/http</module>
+    <module>bundles/interfaces/dashboard</module>
+    <module>bundles/sharing/trust/api</module>
+    <module>bundles/sharing/trust/provider</module>
+    <module>bundles/sharing/mycorrhiza/api</module>
+    <module>bundles/sharing/mycorrhiza/core</module>
+    <module>bundles/sharing/mycorrhiza/market</module>
+    <module>bundles/sharing/mycorrhiza/mesh</module>
+    <module>bundles/sharing/mycorrhiza/simulate</module>
+    <module>bundles/jobs/api</module>
+    <module>bundles/jobs/core</module>
+    <module>bundles/jobs/provider</module>
+    <module>bundles/jobs/wasm</module>
     <module>bundles/telemetry/api</module>
     <module>bundles/telemetry/core</module>
     <module>bundles/telemetry/provider</module>
     <module>bundles/telemetry/mqtt</module>
     <module>bundles/telemetry/mail</module>
     <module>bundles/telemetry/models</module>
-    <module>bundles/kubernetes/core</module>
-    <module>bundles/kubernetes/provider</module>
-    <module>bundles/federation/core</module>
-    <module>bundles/federation/provider</module>
+    <module>vm-manager/kubernetes/core</module>
+    <module>vm-manager/kubernetes/provider</module>
+    <module>bundles/sharing/federation/core</module>
+    <module>bundles/sharing/federation/provider</module>
     <module>bundles/karaf/logging</module>
     <module>bundles/karaf/base</module>
     <module>bundles/greeter/api</module>

@@ -27,14 +27,15 @@ class DashboardScaleIT {
 
     @BeforeAll
     static void requireThePage() {
-        Path page = ForeignPeers.checkout().resolve("bundles/dashboard/target/page/index.html");
+        Path page = ForeignPeers.checkout().resolve("bundles/interfaces/dashboard/target/page/index.html");
         assumeTrue(Files.exists(page), "the page was not built, for Node.js 20 is missing");
     }
 
     @Test
     void all_of_the_page_is_within_300_kb_when_it_is_packed() throws Exception {
         var packed = new ByteArrayOutputStream();
-        try (Stream<Path> all = Files.walk(ForeignPeers.checkout().resolve("bundles/dashboard/target/page"))) {
+        try (Stream<Path> all =
+                Files.walk(ForeignPeers.checkout().resolve("bundles/interfaces/dashboard/target/page"))) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 try (var gzip = new GZIPOutputStream(packed)) {
                     Files.copy(file, gzip);
@@ -49,7 +50,7 @@ class DashboardScaleIT {
     @Test
     void a_thousand_members_are_shown() throws Exception {
         assumeTrue(Browser.program().isPresent(), "Chromium is missing");
-        Path built = ForeignPeers.checkout().resolve("bundles/dashboard/target");
+        Path built = ForeignPeers.checkout().resolve("bundles/interfaces/dashboard/target");
         Process simulation = new ProcessBuilder(
                         "node",
                         built.resolve("web/test/web/simulation.js").toString(),

@@ -182,7 +182,7 @@ class LineageIT {
                 .isEqualTo(Map.of("out/sub dir/zählung.json", sha256));
         assertThat(check("prov", path("prov")).toMap())
                 .containsAllEntriesOf(Map.of("Activity", 3, "Agent", 3, "Entity", 4, "Generation", 3));
-        String format = "bundles/capsules/core/src/main/resources/mycelium/capsules/v1/";
+        String format = "bundles/jobs/core/src/main/resources/mycelium/capsules/v1/";
         assertThat(check("vectors", format + "vectors.txt", format + "capsule.cddl")
                         .getJSONArray("refused"))
                 .containsExactly("wrong-signature", "float", "unknown-field-in-action", "time-as-text");

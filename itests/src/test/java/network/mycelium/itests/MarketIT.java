@@ -287,7 +287,8 @@ class MarketIT {
     private static TestBundle shouter() {
         return TestBundle.named("test.shouter", "1.0.0")
                 .component("shouter")
-                .compiledWith(ForeignPeers.checkout().resolve("bundles/mycorrhiza/api/target/mycorrhiza.api-0.1.0.jar"))
+                .compiledWith(ForeignPeers.checkout()
+                        .resolve("bundles/sharing/mycorrhiza/api/target/mycorrhiza.api-0.1.0.jar"))
                 .add("Import-Package", "network.mycelium.mycorrhiza.market;version=\"[1,2)\"")
                 .source("test.shouter.Shouter", """
                         package test.shouter;

@@ -55,7 +55,7 @@ class NativeSignaturesIT {
     }
 
     static Path jar() throws IOException {
-        Path target = ForeignPeers.checkout().resolve("bundles/libp2p/native-signatures/target");
+        Path target = ForeignPeers.checkout().resolve("bundles/core/libp2p/native-signatures/target");
         try (var jars = Files.newDirectoryStream(target, "libp2p.native-signatures-*.jar")) {
             return jars.iterator().next();
         }

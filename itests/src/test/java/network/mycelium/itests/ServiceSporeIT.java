@@ -36,7 +36,7 @@ class ServiceSporeIT {
         return TestBundle.named("test.almanac", "1.0.0")
                 .component("almanac")
                 .compiledWith(api("spores/api/target/spores.api-0.1.0.jar"))
-                .compiledWith(api("bundles/libp2p/api/target/libp2p.api-0.1.0.jar"))
+                .compiledWith(api("bundles/core/libp2p/api/target/libp2p.api-0.1.0.jar"))
                 .add("Import-Package", "network.mycelium.spores.service;version=\"[1,2)\"")
                 .activator("""
                         var directory = context.getService(

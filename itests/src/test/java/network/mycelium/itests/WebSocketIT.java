@@ -89,7 +89,7 @@ class WebSocketIT {
                 .start();
         String program = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
         assumeTrue(script.waitFor() == 0, "nginx is missing");
-        String page = Files.readString(ForeignPeers.checkout().resolve("bundles/libp2p/websocket/README.md"));
+        String page = Files.readString(ForeignPeers.checkout().resolve("bundles/core/libp2p/websocket/README.md"));
         String location = page.replaceAll("(?s).*```nginx\n(.*?)```.*", "$1");
         Path settings = Files.writeString(
                 temp.resolve("nginx.conf"),

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Bundles with command groups, made by bnd. The api is compiled from its sources: as a module it is built later.
 class CommandCapabilitiesTest {
-    private static final Path API = Path.of("../../bundles/node/api/src/main/java");
+    private static final Path API = Path.of("../../bundles/core/node/api/src/main/java");
     private static final String COMPONENT = "mycelium.component;mycelium.component=\"weather\"";
 
     @TempDir
