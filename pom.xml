@@ -76,6 +76,11 @@
     <module>vm-manager/machines/disk</module>
     <module>vm-manager/machines/link</module>
     <module>vm-manager/machines/qemu</module>
+    <module>vm-manager/engine</module>
+    <module>vm-manager/volumes</module>
+    <module>vm-manager/machines/provider</module>
+    <module>vm-manager/replicas</module>
+    <module>vm-manager/compose</module>
     <module>vm-manager/containers</module>
     <module>repository-index/peers</module>
     <module>repository-index/maven</module>

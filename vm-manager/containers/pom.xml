@@ -8,7 +8,6 @@
   <artifactId>containers</artifactId>
   <name>Mycelium :: containers :: provider</name>
   <description>Standard containers on nodes that the network chooses, each service at one address. A component, loaded when wanted.</description>
-  <properties><incremental.inputs>../../docs/compose.md</incremental.inputs></properties>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
@@ -27,15 +26,9 @@
     <dependency><groupId>org.osgi</groupId><artifactId>osgi.core</artifactId><scope>provided</scope></dependency>
     <!-- Embedded. -->
     <dependency><groupId>com.cronutils</groupId><artifactId>cron-utils</artifactId><version>9.2.1</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.runtime</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.images</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.network</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.secrets</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.disk</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.link</artifactId><version>${project.version}</version></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>containers.machines.qemu</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.replicas</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.compose</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>containers.engine</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.director</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
