@@ -38,6 +38,7 @@
     <module>bundles/lib/tar</module>
     <module>bundles/lib/sandbox</module>
     <module>bundles/core/libp2p/api</module>
+    <module>bundles/lib/wire</module>
     <module>bundles/core/libp2p/core</module>
     <module>bundles/core/libp2p/provider</module>
     <module>bundles/core/libp2p/mdns</module>
@@ -155,6 +156,7 @@
       <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>network.mycelium</groupId><artifactId>wire</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -10,7 +10,7 @@
   <description>Content over HTTP: gateways for browsers and tools, and what the command line of Kubo asks for.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>storage.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>ipfs.store</artifactId><version>${project.version}</version></dependency>

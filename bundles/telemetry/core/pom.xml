@@ -11,7 +11,7 @@
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>telemetry.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
-    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
     <dependency><groupId>software.amazon.randomcutforest</groupId><artifactId>randomcutforest-core</artifactId><version>4.4.0</version></dependency>

@@ -22,7 +22,7 @@
     <!-- Only worker processes load it, and a node downloads it on demand. OnnxRuntime.java pins this version. -->
     <dependency><groupId>com.microsoft.onnxruntime</groupId><artifactId>onnxruntime</artifactId><version>1.29.0</version><scope>provided</scope></dependency>
     <!-- Embedded. -->
-    <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>sandbox</artifactId><version>${project.version}</version></dependency>

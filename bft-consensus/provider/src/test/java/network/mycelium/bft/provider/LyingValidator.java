@@ -13,8 +13,8 @@ import network.mycelium.bft.core.vote.Vote;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.simulation.host.MemoryHost;
+import network.mycelium.wire.Delimited;
 
 /// Has a validator's real key, and says to the others by the real protocol what no honest one says: two blocks for one
 /// view, a vote to give a view up and one to finalise it, votes of another epoch, with false signatures, in the name of

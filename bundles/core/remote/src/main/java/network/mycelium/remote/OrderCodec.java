@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.shell.Orders.Order;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Orders as bodies of statements.
 final class OrderCodec {

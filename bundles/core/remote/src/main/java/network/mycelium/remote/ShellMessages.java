@@ -3,8 +3,8 @@ package network.mycelium.remote;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Messages of `/mycelium/shell/1.0.0`, as `shell.proto` has them.
 final class ShellMessages {

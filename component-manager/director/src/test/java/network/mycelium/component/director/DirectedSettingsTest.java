@@ -18,7 +18,7 @@ import network.mycelium.component.director.Assignment.Mode;
 import network.mycelium.component.director.statement.DirectedSettings;
 import network.mycelium.component.director.statement.DirectiveCodec;
 import network.mycelium.identity.Statement;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -17,7 +17,6 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.Guest;
 import network.mycelium.ram.GuestHost;
 import network.mycelium.ram.Replica;
@@ -38,6 +37,7 @@ import network.mycelium.ram.provider.session.Marks;
 import network.mycelium.ram.provider.session.PrimarySession;
 import network.mycelium.ram.provider.session.SessionContext;
 import network.mycelium.ram.provider.session.Side;
+import network.mycelium.wire.Delimited;
 
 /// All sessions of this node. Thread-safe.
 final class RamNode implements AutoCloseable {

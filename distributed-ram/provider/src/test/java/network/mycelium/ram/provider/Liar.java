@@ -3,7 +3,6 @@ package network.mycelium.ram.provider;
 import java.io.IOException;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.core.epoch.Commit;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.Opening;
@@ -13,6 +12,7 @@ import network.mycelium.ram.core.message.Reply;
 import network.mycelium.ram.core.pair.Answer;
 import network.mycelium.ram.core.pair.Answer.Standing;
 import network.mycelium.ram.core.pair.Ask;
+import network.mycelium.wire.Delimited;
 
 /// Says that it has each epoch, and keeps nothing.
 final class Liar implements ProtocolHandler {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A request or response of the DHT protocol. Its arrays are not copied.
 ///

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import network.mycelium.ipfs.dht.ValueValidator.Version;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// The provider records and values that a server stores for others, in memory. At a limit it refuses new records;
 /// known ones can still be renewed. Times are in milliseconds.

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Random;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class DhtMessageTest {

@@ -16,7 +16,7 @@ import network.mycelium.ipfs.core.bitswap.Payload;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Reads the messages of peers from any number of streams, one message at a time. Thread-safe.
 final class Inbox implements ProtocolHandler {

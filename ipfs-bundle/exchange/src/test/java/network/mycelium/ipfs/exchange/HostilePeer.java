@@ -13,10 +13,10 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.swarm.Swarm;
+import network.mycelium.wire.Delimited;
 
 /// Speaks bitswap by hand, and as it likes.
 final class HostilePeer implements AutoCloseable {

@@ -8,11 +8,11 @@ import network.mycelium.ipfs.dht.DhtServer;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.TimedInput;
 
 /// Serves the DHT protocol while this node is a server. Thread-safe.
 final class DhtHandler implements ProtocolHandler {

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.ipfs.dht.DhtMessage;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.TimedInput;
 
 /// Sends DHT requests, and keeps one stream on each connection for the next query. Opening a stream costs a server
 /// more than a query does. Thread-safe.

@@ -1,8 +1,8 @@
 package network.mycelium.repository.peers;
 
 import java.util.HexFormat;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The body of a statement of kind [#KIND], whose key is the publisher's: which index of theirs the network uses.
 ///

@@ -5,8 +5,8 @@ import java.util.Optional;
 import network.mycelium.bft.core.ledger.Outcome.Code;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The last request of each author, so that each counts once, and what became of it. Of members that are no
 /// validators the last [#MAX] are remembered: what an older one said again would find nothing to do.

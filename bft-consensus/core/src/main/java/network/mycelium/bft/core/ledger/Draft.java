@@ -7,8 +7,8 @@ import java.util.Optional;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A ledger while a payload is applied to it: its entries, and some numbers that are written back at the end.
 final class Draft {

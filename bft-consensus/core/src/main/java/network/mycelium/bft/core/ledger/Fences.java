@@ -9,8 +9,8 @@ import network.mycelium.bft.core.ledger.Operation.Lapse;
 import network.mycelium.bft.core.ledger.Outcome.Code;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Who has which fence. Time is measured by the validators, each by its own clock: they say when a term has passed.
 final class Fences {

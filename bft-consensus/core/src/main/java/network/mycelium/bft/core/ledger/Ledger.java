@@ -21,8 +21,8 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The replicated state of the validators: see the page of this package. It never changes.
 public final class Ledger implements State {

@@ -12,8 +12,8 @@ import network.mycelium.bft.core.ledger.Operation.Vote;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Requests as bytes, and a block's payload, which is a list of them: `ledger.proto`.
 public final class RequestCodec {

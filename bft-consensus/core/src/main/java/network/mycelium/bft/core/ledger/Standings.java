@@ -2,8 +2,8 @@ package network.mycelium.bft.core.ledger;
 
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// How each validator voted, over all epochs: the same numbers on every node, for who judges validators by them.
 public final class Standings {

@@ -18,8 +18,8 @@ import network.mycelium.bft.core.message.JournalRecord.Saved;
 import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The journal as records of a log: `simplex.proto`. A snapshot takes several, since a record of a log has a
 /// bound.

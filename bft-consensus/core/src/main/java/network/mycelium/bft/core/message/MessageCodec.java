@@ -17,8 +17,8 @@ import network.mycelium.bft.core.message.Message.Standing;
 import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.bft.core.vote.Vote;
 import network.mycelium.identity.core.wire.Fields;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Messages as bytes: `simplex.proto`. Every message has the same field numbers for the same things, so one
 /// reader collects the parts and the kind says which of them belong.

@@ -10,8 +10,8 @@ import network.mycelium.bft.core.vote.Subject;
 import network.mycelium.bft.core.vote.Vote;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Votes, certificates, evidence and blocks as bytes: `simplex.proto`.
 public final class VoteCodec {

@@ -6,8 +6,8 @@ import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Two votes of a validator that contradict each other, and in which epoch: `Lie` of `simplex.proto`. It is the
 /// evidence

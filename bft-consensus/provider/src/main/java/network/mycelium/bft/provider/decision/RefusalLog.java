@@ -15,10 +15,10 @@ import network.mycelium.bft.core.ledger.Event.Closed;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Statement;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The votes that this node saw end without a yes. The ledger keeps only their hashes, so each node keeps the rest for
 /// its operators. Thread-safe.

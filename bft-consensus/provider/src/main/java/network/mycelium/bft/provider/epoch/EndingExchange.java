@@ -13,7 +13,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Gives other members that with which an epoch began, and asks them for it. Thread-safe.
 final class EndingExchange implements AutoCloseable {

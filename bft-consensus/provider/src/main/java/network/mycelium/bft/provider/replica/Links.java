@@ -14,8 +14,8 @@ import network.mycelium.bft.core.message.MessageCodec;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.rate.TokenBucket;
+import network.mycelium.wire.Delimited;
 
 /// The streams of an epoch: one to each peer and one from each. Validators have their places as numbers; who only looks
 /// on gets the next free one when it is heard first.

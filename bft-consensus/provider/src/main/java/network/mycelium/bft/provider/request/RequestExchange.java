@@ -20,8 +20,8 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.rate.TokenBucket;
+import network.mycelium.wire.Delimited;
 
 /// Brings requests to all validators, and takes those of members here. Who asks is known by its connection, so nobody
 /// sends in another one's name. Thread-safe.

@@ -46,7 +46,6 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.Ed25519Signatures;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.provider.NodeEnvelopes;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
@@ -56,6 +55,7 @@ import network.mycelium.simulation.Servers;
 import network.mycelium.storage.provider.disk.FolderDisk;
 import network.mycelium.storage.provider.log.SegmentedLog;
 import network.mycelium.testkit.load.Load;
+import network.mycelium.wire.Delimited;
 
 /// A validator, or clients of four, as a process: see [network.mycelium.testkit.load.LoadBench.Contender]. A client has
 /// its answer when one more than may be faulty say the same. With `-Dsigned=true` each request is signed;

@@ -18,7 +18,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// A validator with a real key that proposes nothing, and in each view votes for two blocks, to give the view up and to
 /// finalise it.

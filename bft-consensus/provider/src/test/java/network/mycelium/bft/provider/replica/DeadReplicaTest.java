@@ -24,8 +24,8 @@ import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.node.Fakes;
+import network.mycelium.wire.Delimited;
 import org.junit.jupiter.api.Test;
 
 /// A client goes on asking a replica that is dead for ten minutes, and others go on sending it all that they say. Time

@@ -2,7 +2,7 @@ package network.mycelium.telemetry.models;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// Writes small ONNX models. The field numbers are those of `onnx.proto`.
 public final class OnnxFiles {

@@ -11,8 +11,8 @@ import network.mycelium.component.Directive.Resources;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.statement.Texts;
 import network.mycelium.identity.Presence;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a node tells all others of itself, with its presence. What a report says that makes no sense is left
 /// out when it is read, so that no member can say anything that others cannot work with.

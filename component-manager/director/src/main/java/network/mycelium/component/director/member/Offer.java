@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import network.mycelium.component.Directive.Needs;
 import network.mycelium.component.director.statement.InstanceCodec;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a node has for instances. It is reserved by what they need, not measured from moment to moment: so it changes
 /// seldom, and all see the same.

@@ -15,9 +15,9 @@ import network.mycelium.component.director.statement.InstanceCodec;
 import network.mycelium.component.director.statement.RoleCodec;
 import network.mycelium.component.director.statement.Texts;
 import network.mycelium.component.director.statement.Versions;
-import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.node.status.NodeStatus;
 import network.mycelium.node.status.StatusLine;
+import network.mycelium.wire.ProtoReader;
 import org.osgi.framework.Version;
 
 /// Reads one report into a [NodeState].

@@ -5,8 +5,8 @@ import java.util.List;
 import network.mycelium.component.Directive;
 import network.mycelium.component.director.statement.InstanceCodec;
 import network.mycelium.component.director.statement.Versions;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a node must remember of a rollout when it starts again.
 ///

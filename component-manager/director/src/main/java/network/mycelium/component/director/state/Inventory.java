@@ -12,8 +12,8 @@ import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.component.state.StateCopy;
 import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The data that one node stores, and the bindings that concern it. Only that node writes it.
 ///

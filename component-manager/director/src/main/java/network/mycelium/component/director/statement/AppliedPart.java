@@ -3,8 +3,8 @@ package network.mycelium.component.director.statement;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.identity.Statement;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A part of a file of the desired state that was applied, and the statement that held for it then. Who changes that by
 /// hand takes it out of the file's care.

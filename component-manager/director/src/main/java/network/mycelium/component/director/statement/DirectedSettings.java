@@ -3,9 +3,9 @@ package network.mycelium.component.director.statement;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Pattern;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.SecretNames;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The settings of a directive, as they travel: bounded, and each with the pid that has it. Everybody in the network
 /// reads them, so there are no secrets among them.

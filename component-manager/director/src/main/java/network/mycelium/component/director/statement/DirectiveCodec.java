@@ -18,8 +18,8 @@ import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.identity.Statement;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Encodes directives as statement bodies. Reading validates, so the caller need not check a [Directive] again.
 public final class DirectiveCodec {

@@ -11,8 +11,8 @@ import network.mycelium.component.Directive.Spread;
 import network.mycelium.component.Directive.State.Kind;
 import network.mycelium.component.ReplicaLayout;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What only the directive of an instance says: what it takes, and where it had better be.
 public final class InstanceCodec {

@@ -5,8 +5,8 @@ import java.util.List;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Lifecycle;
 import network.mycelium.component.UpdateOrder;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The fields of a directive's [Lifecycle]. An instance collects them while one directive is read.
 final class LifecycleCodec {

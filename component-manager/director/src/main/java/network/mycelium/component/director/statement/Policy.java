@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.mycelium.identity.Statement;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// How a component is set for the safety of the network, whatever directives say of it. Who decides a policy decides
 /// its rollback plan with it. So to roll back takes no second decision of the same people, and leads to nothing that

@@ -11,9 +11,9 @@ import network.mycelium.component.Roles.Decision;
 import network.mycelium.component.Roles.Role;
 import network.mycelium.component.Roles.Rule;
 import network.mycelium.identity.Statement;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Bodies of statements about roles and tasks.
 public final class RoleCodec {

@@ -10,8 +10,8 @@ import network.mycelium.component.Directive.State.Kind;
 import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding.Start;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Encodes what a directive says about the data of an instance.
 final class StateCodec {

@@ -1,8 +1,6 @@
 package network.mycelium.ram.core.message;
 
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.ram.core.message.Opening.Begin;
 import network.mycelium.ram.core.message.Opening.Join;
 import network.mycelium.ram.core.message.Opening.Questions;
@@ -15,6 +13,8 @@ import network.mycelium.ram.core.pair.Answer;
 import network.mycelium.ram.core.pair.Answer.Standing;
 import network.mycelium.ram.core.pair.Ask;
 import network.mycelium.ram.core.pair.Ask.Wish;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The small messages as bytes. What is read throws [IllegalArgumentException] if it is none.
 public final class Codec {

@@ -3,11 +3,11 @@ package network.mycelium.ram.core.message;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.ram.core.epoch.Part;
 import network.mycelium.ram.core.message.Content.Run;
 import network.mycelium.ram.core.message.Content.Target;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The large messages as bytes, written into and read from a buffer that is used again. What is read throws
 /// [IllegalArgumentException] if it is none.

@@ -6,13 +6,13 @@ import java.nio.ByteBuffer;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.ram.core.epoch.Part;
 import network.mycelium.ram.core.simulation.Bytes;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.ProtoReader;
 import org.junit.jupiter.api.Test;
 
 class CodecTest {

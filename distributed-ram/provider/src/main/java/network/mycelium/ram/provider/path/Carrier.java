@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.core.epoch.End;
 import network.mycelium.ram.core.epoch.Part;
 import network.mycelium.ram.core.flow.Outbox;
@@ -26,6 +25,7 @@ import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.PieceCodec;
 import network.mycelium.ram.core.message.Reply;
 import network.mycelium.ram.provider.memory.Linux;
+import network.mycelium.wire.Delimited;
 
 /// Carries parts to the backup, over streams that are opened again when they break: to the backup itself, and by nodes
 /// between. Which and how many, [Paths] says. Its state is guarded by the session's lock.

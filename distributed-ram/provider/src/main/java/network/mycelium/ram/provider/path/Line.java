@@ -7,10 +7,10 @@ import java.time.Duration;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.Opening;
 import network.mycelium.ram.core.message.Opening.Join;
+import network.mycelium.wire.Delimited;
 
 /// A stream between the two nodes of a guest, straight or by a node between, which can then read nothing. One thread
 /// may read while another writes.

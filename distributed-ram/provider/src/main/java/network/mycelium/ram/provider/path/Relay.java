@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.Opening;
+import network.mycelium.wire.Delimited;
 
 /// Relays the pieces of guests between other nodes. It buffers [#BUFFER] bytes for each direction of a stream; a faster
 /// sender waits. Thread-safe.

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.ram.core.message.Codec;
 import network.mycelium.ram.core.message.Opening;
 import network.mycelium.ram.core.pair.Answer;
 import network.mycelium.ram.core.pair.Ask;
+import network.mycelium.wire.Delimited;
 
 /// Puts questions to the other node, on a stream that is opened again when it breaks. Nobody waits for it: where it is
 /// behind, the latest question counts.

@@ -3,8 +3,8 @@ package network.mycelium.ipfs.core.bitswap;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Varint;
+import network.mycelium.wire.ProtoWriter;
 
 /// What one node tells another, as `bitswap.proto` has it.
 ///

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.ipfs.core.Block;
-import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.wire.ProtoReader;
 
 /// Reads one message as it comes, so that a block lies in memory once, and what nobody asked for not at all.
 public final class MessageReader {

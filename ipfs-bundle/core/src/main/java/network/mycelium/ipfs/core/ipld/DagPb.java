@@ -11,9 +11,9 @@ import network.mycelium.ipfs.core.ipld.Ipld.Fields;
 import network.mycelium.ipfs.core.ipld.Ipld.Int;
 import network.mycelium.ipfs.core.ipld.Ipld.Items;
 import network.mycelium.ipfs.core.ipld.Ipld.Text;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Named links and some bytes (ipld: dag-pb). Links are written before the bytes, whatever their numbers say.
 ///

@@ -13,8 +13,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import network.mycelium.ipfs.core.Block;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
@@ -22,6 +20,8 @@ import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class MessageTest {

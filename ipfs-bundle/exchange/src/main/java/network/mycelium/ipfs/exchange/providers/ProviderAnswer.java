@@ -3,8 +3,8 @@ package network.mycelium.ipfs.exchange.providers;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Who has a block; see `providers.proto`.
 record ProviderAnswer(List<PeerId> providers) {

@@ -24,10 +24,10 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.Delimited;
 
 /// Finds blocks inside a network. Three live members store each partition of the index, see [Keepers]. A block is
 /// announced again before its record expires, and when these members change. Thread-safe.

@@ -3,9 +3,9 @@ package network.mycelium.ipfs.exchange.providers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a member tells of its own blocks, or asks; see `providers.proto`.
 record ProviderRequest(List<Multihash> provided, Optional<Multihash> wanted) {

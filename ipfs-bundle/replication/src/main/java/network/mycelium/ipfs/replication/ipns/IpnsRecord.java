@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.ipfs.core.ipld.DagCbor;
 import network.mycelium.ipfs.core.ipld.Ipld;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A signed IPNS record of version 2. Immutable. Of two records of a name, the greater one is newer.
 public final class IpnsRecord implements Comparable<IpnsRecord> {

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A small map in memory whose changes are durable in a log. Thread-safe.
 ///

@@ -3,8 +3,8 @@ package network.mycelium.ipfs.replication.placement;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Where the network decided that one root is kept: `Placement` of `replicas.proto`. It goes before trust and numbers,
 /// and says nothing of how long the root is kept.

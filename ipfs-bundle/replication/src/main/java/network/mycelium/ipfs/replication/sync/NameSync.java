@@ -33,10 +33,10 @@ import network.mycelium.ipfs.replication.proto.NamesProto.NamesRequest;
 import network.mycelium.ipfs.replication.proto.NamesProto.NamesResponse;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.protobuf.StrictParser;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
 
 /// The client and server of `names.proto`. A write is pushed to the live members, and anti-entropy brings it to those
 /// that missed it. Thread-safe.

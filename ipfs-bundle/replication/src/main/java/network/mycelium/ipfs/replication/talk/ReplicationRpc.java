@@ -7,8 +7,8 @@ import network.mycelium.ipfs.replication.wire.Answer;
 import network.mycelium.ipfs.replication.wire.Request;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
 
 /// The client and server of the replication protocol. Thread-safe.
 public final class ReplicationRpc implements AutoCloseable {

@@ -14,9 +14,9 @@ import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.ipfs.replication.placement.Demand;
 import network.mycelium.ipfs.replication.placement.StorageClass;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// `Page` of `replicas.proto`.
 public final class PageCodec {

@@ -7,9 +7,9 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.Optional;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Parts of files by their SHA-256, over and over on one stream: a request, then what there is of the file and the
 /// bytes asked for. Who still fetches a file gives what it has already. What comes is checked by who asked.

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
 import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.wire.TimedInput;
 
 /// Gives members what this node has, and what it has so far of what it fetches itself: piece by piece from the disk, to
 /// at most [#MAX_GIVEN] requests at once and [#MAX_GIVEN_TO_ONE] of one member.

@@ -7,9 +7,9 @@ import java.util.BitSet;
 import java.util.Deque;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
 import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.wire.TimedInput;
 
 /// Takes from one member what it has of a file, chunk after chunk, until all is here or it has nothing to give.
 final class PeerFetch {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
 import network.mycelium.repository.peers.blob.BlobProtocol.Request;
 import network.mycelium.schemas.Comparisons;
@@ -15,6 +14,7 @@ import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.ProtoReader;
 import org.junit.jupiter.api.Test;
 
 class BlobMessagesTest {

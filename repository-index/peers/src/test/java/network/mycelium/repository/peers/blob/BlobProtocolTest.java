@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Random;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
 import network.mycelium.repository.peers.blob.BlobProtocol.Request;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class BlobProtocolTest {

@@ -6,14 +6,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.core.latent.Attendance.Outage;
 import network.mycelium.spores.core.latent.LatentRecord.Offer;
 import network.mycelium.spores.core.latent.LatentRecord.Opinion;
 import network.mycelium.spores.core.latent.LatentRecord.Usage;
 import network.mycelium.spores.service.Health;
 import network.mycelium.spores.service.Service;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The bytes of a record, as they are signed: `LatentRecord` of `latent.proto`.
 final class RecordCodec {

@@ -1,6 +1,5 @@
 package network.mycelium.spores.core.store;
 
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
@@ -12,6 +11,7 @@ import network.mycelium.spores.Transaction.Operation.Delete;
 import network.mycelium.spores.Transaction.Operation.Get;
 import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.core.wire.Fields;
+import network.mycelium.wire.ProtoWriter;
 
 /// Keys, ranges and transactions as messages of `store.proto`. What reads throws an IllegalArgumentException if
 /// the bytes are something else.

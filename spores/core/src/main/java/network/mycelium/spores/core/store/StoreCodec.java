@@ -1,7 +1,6 @@
 package network.mycelium.spores.core.store;
 
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.core.store.Command.Advance;
 import network.mycelium.spores.core.store.Command.Close;
@@ -13,6 +12,7 @@ import network.mycelium.spores.core.store.Result.Done;
 import network.mycelium.spores.core.store.Result.Reason;
 import network.mycelium.spores.core.store.Result.Refused;
 import network.mycelium.spores.core.wire.Fields;
+import network.mycelium.wire.ProtoWriter;
 
 /// Commands, results and whole stores as bytes: `store.proto`.
 public final class StoreCodec {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// The fields of one message of protocol buffers, by number. What is absent is zero or empty, what is unknown is
 /// passed over.

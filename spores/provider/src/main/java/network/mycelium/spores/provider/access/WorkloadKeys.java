@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.spores.Range;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Condition.Unchanged;
@@ -20,6 +19,7 @@ import network.mycelium.spores.core.store.Command.Commit;
 import network.mycelium.spores.core.store.Election;
 import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.SystemKeys;
+import network.mycelium.wire.ProtoReader;
 
 /// What a node without full access may write to the records of workloads. The leader enforces it, whether or not it
 /// runs the components that own these keys.

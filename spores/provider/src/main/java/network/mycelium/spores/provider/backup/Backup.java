@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.files.AtomicFiles;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
@@ -32,6 +31,7 @@ import network.mycelium.spores.core.store.Store;
 import network.mycelium.spores.core.store.SystemKeys;
 import network.mycelium.spores.core.wire.Fields;
 import network.mycelium.spores.provider.access.AccessRules;
+import network.mycelium.wire.ProtoWriter;
 
 /// All keys as they were at one revision, but those that end with a session, and those of fences and
 /// managers: they describe what runs now. Deadlines and access rules are included.

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException.Kind;
 import network.mycelium.spores.Event;
@@ -34,6 +33,7 @@ import network.mycelium.spores.provider.proto.CoordinationProto;
 import network.mycelium.spores.provider.proto.CoordinationProto.Cause;
 import network.mycelium.spores.provider.proto.StoreProto;
 import network.mycelium.support.protobuf.StrictParser;
+import network.mycelium.wire.ProtoWriter;
 
 /// Maps requests and responses to the generated messages of `coordination.proto`. The decoders throw an
 /// IllegalArgumentException for an invalid message.

@@ -16,9 +16,6 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CallerSlots;
 import network.mycelium.node.metrics.Metric;
@@ -53,6 +50,9 @@ import network.mycelium.spores.provider.raft.Group;
 import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.PrimaryGroup;
 import network.mycelium.spores.provider.raft.UnavailableException;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Answers what nodes ask the group for. Each node with the component has one; where the group has no member, it
 /// says so. Keeps nothing between two requests.

@@ -15,7 +15,6 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.spores.core.latent.Digest;
 import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
@@ -24,6 +23,7 @@ import network.mycelium.spores.core.latent.UnverifiedRecord;
 import network.mycelium.support.gossip.AntiEntropy;
 import network.mycelium.support.gossip.AntiEntropy.Limits;
 import network.mycelium.support.gossip.AntiEntropy.Result;
+import network.mycelium.wire.Delimited;
 
 /// Latent records on their way: news to three neighbours, and comparisons, each on a stream of its own. Thread-safe.
 final class LatentExchange implements ProtocolHandler, AutoCloseable {

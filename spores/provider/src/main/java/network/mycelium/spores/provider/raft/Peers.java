@@ -19,11 +19,11 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.spores.core.raft.message.Message;
 import network.mycelium.spores.core.raft.message.Message.Append;
 import network.mycelium.spores.core.raft.message.Message.SnapshotChunk;
 import network.mycelium.spores.core.raft.message.MessageCodec;
+import network.mycelium.wire.Delimited;
 
 /// The other members of a group: two streams to each, opened when there is something to send.
 ///

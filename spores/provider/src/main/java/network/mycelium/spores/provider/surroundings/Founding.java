@@ -1,10 +1,10 @@
 package network.mycelium.spores.provider.surroundings;
 
 import java.util.regex.Pattern;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.core.wire.Fields;
 import network.mycelium.spores.provider.raft.Peers;
 import network.mycelium.spores.provider.raft.Position;
+import network.mycelium.wire.ProtoWriter;
 
 /// The operators' statement that a group starts: the body for [#KIND] and [#KEY]. A later epoch replaces all earlier
 /// groups, even if they still have members.

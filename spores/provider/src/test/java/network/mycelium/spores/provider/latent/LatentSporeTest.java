@@ -16,7 +16,6 @@ import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.node.health.HealthCheck.Finding;
 import network.mycelium.spores.core.latent.Evidence;
 import network.mycelium.spores.core.latent.LatentRecord;
@@ -28,6 +27,7 @@ import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Outcome;
 import network.mycelium.trust.Standing;
 import network.mycelium.trust.Trust;
+import network.mycelium.wire.Delimited;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

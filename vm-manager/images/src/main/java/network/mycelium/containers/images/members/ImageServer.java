@@ -14,7 +14,7 @@ import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Named;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Gives other members what is here. Threading: a thread for each stream.
 public final class ImageServer {

@@ -14,7 +14,7 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Asks members for images, one after the other; who had the last one is asked first. Threading: any.
 public final class MemberImages implements ImageSource {

@@ -22,7 +22,7 @@ import network.mycelium.containers.network.pump.StreamEnd;
 import network.mycelium.containers.network.wire.Open;
 import network.mycelium.containers.network.wire.Opened;
 import network.mycelium.containers.network.wire.Opened.Status;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Takes streams of other nodes, whose clients want replicas on this one. It applies the service's access rules again.
 final class Inbound {

@@ -26,7 +26,7 @@ import network.mycelium.containers.network.pump.StreamEnd;
 import network.mycelium.containers.network.wire.Open;
 import network.mycelium.containers.network.wire.Opened;
 import network.mycelium.containers.network.wire.ProxyHeader;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Opens connections to replicas: by TCP to those on this node, by a stream to others.
 final class ReplicaDialer implements AutoCloseable {

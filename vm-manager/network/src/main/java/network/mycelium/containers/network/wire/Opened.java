@@ -1,7 +1,7 @@
 package network.mycelium.containers.network.wire;
 
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Whether a replica took a connection.
 ///

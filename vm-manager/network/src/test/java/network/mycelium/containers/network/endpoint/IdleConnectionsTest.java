@@ -19,7 +19,7 @@ import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;
 import network.mycelium.containers.network.pump.Buffers;
 import network.mycelium.containers.network.wire.Opened;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

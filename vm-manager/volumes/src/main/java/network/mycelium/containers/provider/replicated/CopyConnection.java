@@ -14,7 +14,7 @@ import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// The writer's stream to one copy. The writer bounds what it queues.
 final class CopyConnection {

@@ -18,8 +18,8 @@ import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.Survey;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.thread.BoundedFanOut;
+import network.mycelium.wire.Delimited;
 
 /// Sends queries to other nodes' copies. Thread-safe.
 record CopyQueries(CopyConnection.Dialer dialer, StorageNodes nodes, CopyStore store) {

@@ -13,9 +13,9 @@ import network.mycelium.containers.core.mirror.Copy;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.thread.Uninterruptible;
+import network.mycelium.wire.Delimited;
 
 /// Applies the requests of one stream to this node's copy.
 final class CopyServer {

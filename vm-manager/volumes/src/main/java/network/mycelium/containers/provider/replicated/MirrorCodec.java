@@ -18,10 +18,10 @@ import network.mycelium.containers.core.mirror.FlushHistory;
 import network.mycelium.containers.core.mirror.FlushHistory.Position;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Varint;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The messages of `/mycelium/volume/1`, as volumes.proto describes them. Each write passes through here, so it uses
 /// no generated classes.

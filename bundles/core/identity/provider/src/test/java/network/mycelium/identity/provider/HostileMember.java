@@ -25,10 +25,10 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.Topic;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Varint;
 import network.mycelium.libp2p.provider.NodeEnvelopes;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// A member of a network of real nodes that lives in the test: it tells them what no honest node says, by keys
 /// that it stole.

@@ -16,8 +16,8 @@ import network.mycelium.identity.core.swim.message.Version;
 import network.mycelium.identity.provider.presence.SwimStreams;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// A member that has proved its connection to another one, and is no honest node from then on. Of who lives it tells
 /// that one what the test says, and it records what it is told. It ends with its node.

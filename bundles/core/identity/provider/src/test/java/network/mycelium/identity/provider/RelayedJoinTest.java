@@ -10,7 +10,7 @@ import network.mycelium.identity.provider.membership.Ticket;
 import network.mycelium.identity.provider.membership.Tickets;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 /// Tickets of an issuer that has a relay.

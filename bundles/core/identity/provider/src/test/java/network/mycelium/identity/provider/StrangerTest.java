@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import network.mycelium.identity.provider.membership.MembershipProof;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.node.command.Access;
+import network.mycelium.wire.Delimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -21,11 +21,11 @@ import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialData;
 import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialDataRequest;
 import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialRequest;
 import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialResponse;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.nat.peer.Addresses;
 import network.mycelium.support.rate.TokenBucket;
 import network.mycelium.support.rate.TokenBuckets;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// Dials a peer back at an address that it names. Thread-safe.
 ///

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.nat.peer.Addresses;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The message `HolePunch` of DCUtR.
 ///

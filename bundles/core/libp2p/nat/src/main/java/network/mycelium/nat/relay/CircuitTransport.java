@@ -18,12 +18,12 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.Transport;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.nat.peer.Addresses;
 import network.mycelium.nat.peer.Hosts;
 import network.mycelium.nat.relay.RelayMessage.Connect;
 import network.mycelium.nat.relay.RelayMessage.Leg;
 import network.mycelium.nat.relay.RelayMessage.Status;
+import network.mycelium.wire.Delimited;
 
 /// Dials relay addresses, and accepts circuits on the stop protocol. Thread-safe.
 public final class CircuitTransport implements Transport, ProtocolHandler, JoinRelay {

@@ -12,13 +12,13 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
 import network.mycelium.nat.peer.Members;
 import network.mycelium.nat.relay.RelayMessage.Connect;
 import network.mycelium.nat.relay.RelayMessage.Leg;
 import network.mycelium.support.rate.TokenBucket;
 import network.mycelium.support.rate.TokenBuckets;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
 
 /// Forwards the holder of a ticket to the ticket's issuer. The callers are strangers, so they have limits of their own
 /// and use nothing of the members' limits. The host closes their connections after 30 seconds. Thread-safe.

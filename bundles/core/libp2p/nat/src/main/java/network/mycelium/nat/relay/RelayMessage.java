@@ -8,10 +8,10 @@ import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.nat.peer.Addresses;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A `HopMessage` or a `StopMessage`. They have the same content under different numbers. A relay's `Limit` is not
 /// read, because the relay enforces it.

@@ -20,7 +20,6 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.nat.peer.Addresses;
 import network.mycelium.nat.peer.Hosts;
 import network.mycelium.nat.relay.RelayMessage.Connect;
@@ -28,6 +27,7 @@ import network.mycelium.nat.relay.RelayMessage.Leg;
 import network.mycelium.nat.relay.RelayMessage.Reserve;
 import network.mycelium.nat.relay.RelayMessage.Reserved;
 import network.mycelium.nat.relay.RelayMessage.Status;
+import network.mycelium.wire.ProtoWriter;
 
 /// Serves the hop protocol. The host admits only members, so each caller is one. Thread-safe.
 public final class RelayServer implements ProtocolHandler {

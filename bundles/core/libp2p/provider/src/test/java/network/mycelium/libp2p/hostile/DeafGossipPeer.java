@@ -8,10 +8,10 @@ import java.util.List;
 import network.mycelium.libp2p.core.gossip.Rpc;
 import network.mycelium.libp2p.core.gossip.Rpc.Subscription;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.provider.channel.Multistream;
 import network.mycelium.libp2p.provider.channel.NoiseWire;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// A gossip peer that joins a node's mesh, gives it more credit than it will ever need, and reads its socket only while
 /// it is told to: what the node writes to it then fills the sockets' buffers and stays there.

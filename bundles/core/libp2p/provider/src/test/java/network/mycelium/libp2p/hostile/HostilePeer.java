@@ -14,13 +14,13 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.noise.NoiseIdentity;
 import network.mycelium.libp2p.core.tls.TlsIdentity;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.provider.channel.Multistream;
 import network.mycelium.libp2p.provider.channel.NoiseWire;
 import network.mycelium.libp2p.provider.channel.SecureWire;
 import network.mycelium.libp2p.provider.channel.TlsWire;
 import network.mycelium.libp2p.provider.protocols.Identify;
 import network.mycelium.libp2p.provider.tcp.SocketWire;
+import network.mycelium.wire.Delimited;
 
 /// A peer that proves who it is as every peer does, and then writes whatever yamux frames it is told to. Nothing is
 /// read, answered or acknowledged unless the test does it, or calls [#behave].

@@ -19,7 +19,6 @@ import network.mycelium.identity.Rendezvous;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.health.HealthCheck;
@@ -30,6 +29,7 @@ import network.mycelium.storage.Blocks;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.RequestServer;
 
 /// The capsules of one node: their store, their protocol and the two loops that flush and sync them.
 final class CapsuleNode implements AutoCloseable, MetricSource, HealthCheck {

@@ -16,11 +16,11 @@ import network.mycelium.capsules.core.sync.wire.SyncRequest;
 import network.mycelium.capsules.core.sync.wire.SyncResponse;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.support.protobuf.StrictParser;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Both sides of `/mycelium/capsules/1`, which `sync.proto` describes.
 final class CapsuleProtocol {

@@ -12,9 +12,9 @@ import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.core.job.wire.JobMessage;
 import network.mycelium.capsules.core.job.wire.JobReply;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.support.protobuf.StrictParser;
+import network.mycelium.wire.Delimited;
 
 /// The framing and the limits of `/mycelium/job/1`, which `job.proto` describes.
 final class JobWire {

@@ -2,7 +2,7 @@ package network.mycelium.federation.core;
 
 import java.time.Instant;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// One network's half of an agreement: the body of its statement of the kind [#KIND], whose key is the partner's ID.
 ///

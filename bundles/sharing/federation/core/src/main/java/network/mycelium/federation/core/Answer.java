@@ -1,6 +1,6 @@
 package network.mycelium.federation.core;
 
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// The accepting network's response to an offer. It grants nothing.
 ///

@@ -3,7 +3,7 @@ package network.mycelium.federation.core;
 import java.util.List;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// A bridge of a network.
 ///

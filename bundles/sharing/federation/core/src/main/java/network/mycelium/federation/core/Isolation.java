@@ -2,7 +2,7 @@ package network.mycelium.federation.core;
 
 import java.util.List;
 import java.util.Locale;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// How open a network is: the body of the statement of the kind [Agreement#KIND] with the key [#KEY].
 ///

@@ -1,6 +1,6 @@
 package network.mycelium.federation.core;
 
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// What an agreement may use of each of a network's bridges. Both limits apply to each direction.
 ///

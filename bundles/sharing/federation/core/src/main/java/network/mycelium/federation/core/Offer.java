@@ -2,7 +2,7 @@ package network.mycelium.federation.core;
 
 import java.time.Duration;
 import java.time.Instant;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// A network's proposal of an agreement. It grants nothing.
 ///

@@ -1,7 +1,7 @@
 package network.mycelium.federation.core;
 
 import java.util.Optional;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// The partner's half of an agreement, as a proof showed it. A bridge stores the newest, and refuses older ones.
 ///

@@ -3,7 +3,7 @@ package network.mycelium.federation.core;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// What another network learns of an exported service.
 ///

@@ -2,7 +2,7 @@ package network.mycelium.federation.core;
 
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// What one network brings to an agreement.
 ///

@@ -1,6 +1,6 @@
 package network.mycelium.federation.core;
 
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// Stops one epoch of an agreement: the body of a statement of the kind [#KIND], whose key is the partner's ID. One
 /// operator's signature suffices, even if the statement remains a proposal.

@@ -3,7 +3,7 @@ package network.mycelium.federation.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// Reads the fields of a Protobuf message by number. Unknown fields are ignored, and a missing one has its default.
 /// Every method throws [IllegalArgumentException] for a malformed message.

@@ -4,11 +4,11 @@ import java.time.Instant;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Envelopes.Opened;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.trust.Aspect;
 import network.mycelium.trust.Evidence;
 import network.mycelium.trust.Outcome;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// `Evidence` of `evidence.proto`, in an envelope of its witness.
 final class EvidenceCodec {

@@ -2,7 +2,7 @@ package network.mycelium.trust.provider;
 
 import java.util.Base64;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// Publishers as [subjects][network.mycelium.trust.Trust]: by the peer id that their key would have.
 final class Publishers {

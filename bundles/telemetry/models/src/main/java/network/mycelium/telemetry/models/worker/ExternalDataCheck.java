@@ -1,6 +1,6 @@
 package network.mycelium.telemetry.models.worker;
 
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// Refuses a model that is not a complete ONNX file. A tensor can name a file as its content, which the runtime would
 /// read from the host. The field numbers are those of `onnx.proto`.

@@ -76,7 +76,7 @@ class OnnxRunnerTest {
                         .getParent())) {
             List<String> names = Stream.concat(
                             classes.map(file -> "network/mycelium/telemetry/models/worker/" + file.getFileName()),
-                            Stream.of("network/mycelium/libp2p/core/wire/ProtoReader.class"))
+                            Stream.of("network/mycelium/wire/ProtoReader.class"))
                     .toList();
             String platform = WorkerFiles.platform(System.getProperty("os.name"), System.getProperty("os.arch"));
             files = new WorkerFiles(directory.resolve("workers"), store, names, platform);

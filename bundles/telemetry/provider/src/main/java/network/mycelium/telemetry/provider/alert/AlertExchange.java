@@ -16,14 +16,14 @@ import java.util.concurrent.ThreadLocalRandom;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.support.gossip.AntiEntropy;
 import network.mycelium.support.protobuf.StrictParser;
 import network.mycelium.telemetry.core.alert.AlertCluster;
 import network.mycelium.telemetry.core.alert.AlertRecords;
 import network.mycelium.telemetry.core.wire.AlertMessage;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Both sides of `/mycelium/alerts/1`: pushes this node's records, and pulls those that it has missed. Thread-safe.
 final class AlertExchange implements AutoCloseable {

@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.node.command.Access;
 import network.mycelium.support.protobuf.StrictParser;
 import network.mycelium.telemetry.core.wire.ChannelStatus;
 import network.mycelium.telemetry.core.wire.ChannelStatuses;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
 
 /// Both sides of `/mycelium/alert-channels/1`. Any member may deliver, so `alert channels` asks all of them.
 final class StatusProtocol {

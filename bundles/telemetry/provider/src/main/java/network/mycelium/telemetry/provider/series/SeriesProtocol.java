@@ -10,9 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.support.protobuf.StrictParser;
 import network.mycelium.telemetry.core.series.Segments;
 import network.mycelium.telemetry.core.series.Selection;
@@ -25,6 +22,9 @@ import network.mycelium.telemetry.core.wire.SeriesResponse;
 import network.mycelium.telemetry.provider.cluster.Members;
 import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.QueryException;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Both sides of `/mycelium/series/1`, which `series.proto` describes.
 final class SeriesProtocol {

@@ -8,7 +8,6 @@ import java.util.function.Function;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.telemetry.core.stream.StreamCodec;
 import network.mycelium.telemetry.core.wire.StreamList;
 import network.mycelium.telemetry.core.wire.StreamRead;
@@ -20,6 +19,7 @@ import network.mycelium.telemetry.stream.StreamBatch;
 import network.mycelium.telemetry.stream.StreamException;
 import network.mycelium.telemetry.stream.StreamException.Kind;
 import network.mycelium.telemetry.stream.StreamInfo;
+import network.mycelium.wire.Delimited;
 
 /// Reads the streams of another member over one libp2p stream, which it opens again after a failure.
 final class StreamClient implements StreamSource {

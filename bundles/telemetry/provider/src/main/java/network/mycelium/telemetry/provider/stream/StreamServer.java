@@ -10,8 +10,6 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.CallerSlots;
 import network.mycelium.telemetry.core.stream.StreamCodec;
@@ -20,6 +18,8 @@ import network.mycelium.telemetry.core.wire.StreamRequest;
 import network.mycelium.telemetry.core.wire.StreamResponse;
 import network.mycelium.telemetry.stream.StreamException;
 import network.mycelium.telemetry.stream.StreamException.Kind;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.TimedInput;
 
 /// Serves this node's streams to members.
 final class StreamServer implements ProtocolHandler {

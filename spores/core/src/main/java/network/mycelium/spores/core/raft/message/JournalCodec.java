@@ -4,13 +4,13 @@ import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.raft.log.JournalRecord;
 import network.mycelium.spores.core.raft.log.JournalRecord.Ballot;
 import network.mycelium.spores.core.raft.log.Snapshot;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.wire.Fields;
+import network.mycelium.wire.ProtoWriter;
 
 /// The journal as bytes: `raft.proto`. A snapshot takes several records, so that none is too large for a log.
 public final class JournalCodec {

@@ -1,6 +1,5 @@
 package network.mycelium.spores.core.raft.message;
 
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.raft.log.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Configuration;
@@ -15,6 +14,7 @@ import network.mycelium.spores.core.raft.message.Message.TimeoutNow;
 import network.mycelium.spores.core.raft.message.Message.VoteRequest;
 import network.mycelium.spores.core.raft.message.Message.VoteResponse;
 import network.mycelium.spores.core.wire.Fields;
+import network.mycelium.wire.ProtoWriter;
 
 /// Messages as bytes: `raft.proto`.
 public final class MessageCodec {

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import network.mycelium.kubernetes.core.object.FieldValidation;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.StatusException;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class BodyReaderTest {

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// This node's own copy of the values that it accepted, which no other member can change. After a restart it lets the
 /// node refuse older content and restore what was overwritten. Changes reach the disk with the next [#flush].

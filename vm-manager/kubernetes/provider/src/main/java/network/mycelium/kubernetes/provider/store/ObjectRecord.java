@@ -23,8 +23,8 @@ import network.mycelium.kubernetes.core.object.ObjectKey;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What an operator signs for one write. See docs/formats/kubernetes.md.
 ///

@@ -10,8 +10,8 @@ import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.MalformedDocument;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Says who the operators are, how many keyholders must sign the next charter, and who decides which kind of statement.
 /// What can be said of one charter alone is checked when it is read; what it owes to its parent, by [Amendment].

@@ -9,8 +9,8 @@ import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.MalformedDocument;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The body of a statement of kind `compaction`. It voids the statements of one kind up to a rank, except those that it
 /// lists. Its size depends on what is in use, so it replaces any number of tombstones.

@@ -2,8 +2,8 @@ package network.mycelium.identity.core.document;
 
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.MalformedDocument;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Anything that nodes give to each other, or that lies on the disk: says what the bytes are.
 public sealed interface Item {

@@ -2,8 +2,8 @@ package network.mycelium.identity.core.document;
 
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A signature of a document, not verified yet.
 ///

@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.MalformedDocument;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A charter, a statement or a rotation on the wire, with signatures that nobody has verified yet. Without any it may
 /// still be one that a root supports.

@@ -2,8 +2,8 @@ package network.mycelium.identity.core.member;
 
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.MalformedDocument;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The body of a statement of kind `exclusion`, whose key is the member's id. While it holds, every node cuts the
 /// member off, whatever its certificate says. Operators are members by the charter, so it does nothing to them.

@@ -1,8 +1,8 @@
 package network.mycelium.identity.core.member;
 
 import network.mycelium.identity.core.wire.Fields;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Something that directives select members by.
 ///

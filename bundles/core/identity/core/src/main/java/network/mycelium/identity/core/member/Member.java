@@ -6,8 +6,8 @@ import java.util.Optional;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.MalformedDocument;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The body of a statement of kind `member`, whose key is the member's id: its first peer id.
 ///

@@ -9,8 +9,8 @@ import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The addresses of a network, and which partition continues after a split: `SeedSpore` of `seed.proto`.
 ///

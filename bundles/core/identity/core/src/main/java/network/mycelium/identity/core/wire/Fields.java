@@ -2,8 +2,8 @@ package network.mycelium.identity.core.wire;
 
 import java.util.Arrays;
 import java.util.function.Function;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What the codecs of all documents share: the check of the canonical form, numbers within their type, and defaults
 /// that

@@ -3,8 +3,8 @@ package network.mycelium.identity.core.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import network.mycelium.libp2p.Envelopes;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Signs by the node's key, which only libp2p's bundle has. What is signed has the form of an envelope without a
 /// payload

@@ -20,13 +20,13 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Asks the members that are connected which heads of this node's audit log they heard, and compares the log with
 /// them. A member is told of its own log alone.

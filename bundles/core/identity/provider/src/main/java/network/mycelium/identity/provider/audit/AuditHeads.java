@@ -14,8 +14,8 @@ import java.util.Map;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The heads of the members' audit logs: how long each is and the hash of its last entry, signed by who keeps it and
 /// told to its neighbours. So a log that was rewritten or cut does not agree with what the others heard. Safe from any

@@ -18,8 +18,8 @@ import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
 import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The documents of a store on the disk, each with the time at which this node got it. One thread at a time.
 final class DocumentArchive {

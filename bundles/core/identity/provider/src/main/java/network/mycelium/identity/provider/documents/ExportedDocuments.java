@@ -17,8 +17,8 @@ import network.mycelium.identity.core.wire.SigningInput;
 import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.identity.provider.keys.RecoveryKey;
 import network.mycelium.identity.provider.view.CharterView;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Documents in a file, on their way to somebody who signs them away from the network.
 public final class ExportedDocuments {

@@ -16,8 +16,8 @@ import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Statements that were invalidated when a charter removed their signers. They are stored so that the remaining
 /// operators can publish them again. Not thread-safe.

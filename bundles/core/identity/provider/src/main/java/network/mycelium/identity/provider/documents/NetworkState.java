@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a node keeps of its network beside the documents: the pin, the charter that it will pin, and until when what
 /// was said once is forgotten. One thread at a time.

@@ -13,8 +13,8 @@ import java.util.Set;
 import network.mycelium.identity.core.signer.SignerMemory;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What this node's key signed of charters, and which keys ended, on the disk. One thread at a time.
 public final class SignerFile {

@@ -3,8 +3,8 @@ package network.mycelium.identity.provider.exchange;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.identity.core.state.Limits;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A message that says the same field over and over: `CharterPath` and `CharterItems` of `membership.proto`.
 final class ByteList {

@@ -13,7 +13,7 @@ import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// How two nodes come to the same charters, at the begin of a stream, before anything else is judged: each says
 /// the hash of its tip, and whether what it got last was new to it; while the tips differ and anything is new,

@@ -2,8 +2,8 @@ package network.mycelium.identity.provider.exchange;
 
 import java.util.Optional;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Which charter somebody follows: `CharterTip` of `membership.proto`.
 ///

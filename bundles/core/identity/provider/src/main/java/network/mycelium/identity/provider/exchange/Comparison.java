@@ -3,8 +3,8 @@ package network.mycelium.identity.provider.exchange;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What one side of a comparison tells the other: `Comparison` of `statements.proto`.
 ///

@@ -25,8 +25,8 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.Delimited;
 
 /// Two members compare what they hold and give each other what is missing: when they connect, and now and then with
 /// one of those that are connected, for gossip promises nothing.

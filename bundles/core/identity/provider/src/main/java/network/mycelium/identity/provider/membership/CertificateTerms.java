@@ -10,9 +10,9 @@ import network.mycelium.identity.core.member.Label;
 import network.mycelium.identity.core.member.Member;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.view.MemberNames;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The access, roles and labels that a certificate grants.
 public record CertificateTerms(Access access, List<String> roles, Map<String, String> labels) {

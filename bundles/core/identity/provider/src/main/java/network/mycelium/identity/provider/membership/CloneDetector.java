@@ -20,10 +20,10 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Detects two running nodes with one key, as after a home or a VM was copied. A member that has two connections to one
 /// peer id passes each side's signed instance id to the other. A copy therefore believes only its own key, and no

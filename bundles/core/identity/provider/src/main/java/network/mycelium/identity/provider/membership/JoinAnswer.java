@@ -2,8 +2,8 @@ package network.mycelium.identity.provider.membership;
 
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Lets somebody in, or not: `JoinAnswer` of `join.proto`.
 ///

@@ -7,7 +7,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// How a stranger becomes a member: it shows a ticket and its name to the node that made the ticket, and gets the
 /// genesis document, the charters, its certificate and all that was said, or a refusal.

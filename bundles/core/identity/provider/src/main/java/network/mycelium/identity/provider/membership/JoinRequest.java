@@ -1,7 +1,7 @@
 package network.mycelium.identity.provider.membership;
 
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Asks to be let in: `JoinRequest` of `join.proto`.
 ///

@@ -25,8 +25,8 @@ import network.mycelium.identity.provider.keys.NodeSigner;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.NodeKeys;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Gives this node another key. Killed at any moment, it has afterwards either key, and the network knows which: what
 /// says so lies in a file of its own before the new key takes its place, and counts only for a node that has that

@@ -35,8 +35,8 @@ import network.mycelium.libp2p.Libp2pException.Kind;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.support.deadline.ProgressDeadline;
+import network.mycelium.wire.Delimited;
 
 /// Both ends of a connection prove that they are members of this network, before anything else happens on it.
 ///

@@ -3,8 +3,8 @@ package network.mycelium.identity.provider.membership;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.identity.core.wire.Fields;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The last message of each side: `Proof` of `membership.proto`.
 ///

@@ -10,8 +10,8 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What is written on a ticket: `Ticket` of `join.proto`.
 ///

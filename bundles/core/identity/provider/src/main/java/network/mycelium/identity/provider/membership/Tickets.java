@@ -21,7 +21,7 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.presence.AnnouncedAddresses;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// The tickets that this node gave out and how often each may still be used, in a file. Thread-safe.
 public final class Tickets {

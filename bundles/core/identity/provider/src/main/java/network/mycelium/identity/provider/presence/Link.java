@@ -7,7 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.locks.LockSupport;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// What goes to one connected member, in order. Who puts something in never waits; a thread of the link writes.
 final class Link implements AutoCloseable {

@@ -5,8 +5,8 @@ import java.util.List;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.libp2p.Multiaddr;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a member tells all others of itself: `Told` in `swim.proto`.
 ///

@@ -1,8 +1,8 @@
 package network.mycelium.identity.provider.presence;
 
 import java.io.ByteArrayOutputStream;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Data that is sent to neighbours with a heartbeat, in fields of the message that the core ignores.
 ///

@@ -13,7 +13,7 @@ import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// The messages by which members watch each other, over connections that are there: each side opens a stream and writes
 /// on it. What the clocks say goes along, and the heads of audit logs. Thread-safe.

@@ -25,11 +25,11 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Sealing;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Finds the key of a sealed content: in the statement, among the keys received earlier, or from another reader. Any
 /// reader shares the key with any other, so the author need not be online for later readers. Thread-safe.

@@ -13,8 +13,8 @@ import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.identity.provider.sealed.SealedContent.Box;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Boxes that this node was given after a content was sealed, or made for its own next key. They are in a file, as they
 /// came: encrypted for this node. Thread-safe.

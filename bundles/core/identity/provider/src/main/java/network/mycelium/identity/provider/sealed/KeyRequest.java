@@ -1,7 +1,7 @@
 package network.mycelium.identity.provider.sealed;
 
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Asks a reader for the key to a content: `KeyRequest` of `sealed.proto`.
 ///

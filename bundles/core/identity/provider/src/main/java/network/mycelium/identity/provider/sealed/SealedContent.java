@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import network.mycelium.identity.SealedStatements.Readers;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The body of a sealed statement: `SealedContent` of `sealed.proto`.
 ///

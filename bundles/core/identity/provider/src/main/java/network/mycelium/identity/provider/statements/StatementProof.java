@@ -13,8 +13,8 @@ import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.wire.SignatureCheck;
 import network.mycelium.identity.provider.documents.ThrottledIntake;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Proves that a statement held, to anybody who knows the network by the hash of its genesis document: that document,
 /// the charters after it, and the statement with its signatures. `StatementProof` of `statements.proto`.

@@ -19,7 +19,7 @@ import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// The founder's signature that a new network continues one of format 1. Each node that has followed it keeps it, and
 /// gives it to the members that have not. Thread-safe.

@@ -9,9 +9,9 @@ import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.provider.membership.MembershipProof;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// Request and response of the upgrade protocol: `UpgradeMessage` of `upgrade.proto`.
 ///

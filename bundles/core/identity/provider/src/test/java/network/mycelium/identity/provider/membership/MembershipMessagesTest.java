@@ -15,13 +15,13 @@ import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Multiaddr;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Access;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
 import network.mycelium.schemas.VectorPage;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class MembershipMessagesTest {

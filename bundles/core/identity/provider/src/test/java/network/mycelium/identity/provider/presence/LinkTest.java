@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Asks for keys as who heeds no rules.
 public final class SealedRequests {

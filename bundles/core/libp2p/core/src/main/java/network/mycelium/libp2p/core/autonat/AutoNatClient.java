@@ -15,8 +15,8 @@ import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialData;
 import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialDataRequest;
 import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialRequest;
 import network.mycelium.libp2p.core.autonat.AutoNatMessage.DialResponse;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoReader;
 
 /// Asks a server to dial this host. Register it as the handler of [AutoNatMessage#DIAL_BACK]. Thread-safe.
 public final class AutoNatClient implements ProtocolHandler {

@@ -6,9 +6,9 @@ import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.keys.PublicKey;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A message of pubsub, signed strictly (libp2p/specs pubsub): with author, sequence number and signature.
 ///

@@ -3,7 +3,7 @@ package network.mycelium.libp2p.core.gossip;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// What gossipsub peers send each other (libp2p/specs pubsub, gossipsub v1.0 to v1.2). Message ids are texts with one
 /// character a byte.

@@ -7,7 +7,7 @@ import network.mycelium.libp2p.core.gossip.Rpc.Have;
 import network.mycelium.libp2p.core.gossip.Rpc.Prune;
 import network.mycelium.libp2p.core.gossip.Rpc.Subscription;
 import network.mycelium.libp2p.core.gossip.Rpc.Suggested;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// Reads one RPC. Each entry is counted before anything is made of it, and what is too long is left out before it is
 /// copied, so that an RPC takes little more memory than its bytes.

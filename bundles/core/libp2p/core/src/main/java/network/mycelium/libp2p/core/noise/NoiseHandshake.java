@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.PublicKey;
 import network.mycelium.libp2p.core.keys.RepeatedStatements;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The handshake of libp2p/specs noise: Noise XX in which each side signs its static key with its identity, and tells
 /// its stream muxers (early muxer negotiation, connections/inlined-muxer-negotiation.md).

@@ -6,9 +6,9 @@ import java.util.Arrays;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.keys.PublicKey;
 import network.mycelium.libp2p.core.keys.RepeatedStatements;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Varint;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A signed envelope (libp2p RFC 0002): a payload with its signer, bound to a domain so that it cannot be taken for
 /// something else. An instance has been verified.

@@ -7,9 +7,9 @@ import java.util.List;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.keys.PublicKey;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 /// What go-libp2p-pubsub takes under its policy StrictSign (sign.go, `messagePubKey`) is taken, and nothing else.

@@ -10,7 +10,7 @@ import network.mycelium.libp2p.core.gossip.Rpc.Have;
 import network.mycelium.libp2p.core.gossip.Rpc.Prune;
 import network.mycelium.libp2p.core.gossip.Rpc.Subscription;
 import network.mycelium.libp2p.core.gossip.Rpc.Suggested;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class RpcTest {

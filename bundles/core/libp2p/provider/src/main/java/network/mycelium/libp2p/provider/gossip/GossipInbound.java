@@ -9,11 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.gossip.Rpc;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.libp2p.multiformats.Varint;
 import network.mycelium.libp2p.provider.connections.SwarmStream;
 import network.mycelium.libp2p.provider.limits.Scope;
 import network.mycelium.libp2p.provider.limits.Scope.Resource;
+import network.mycelium.wire.TimedInput;
 
 /// What peers send: one stream of each is read, the one that came last (as go-libp2p-pubsub does), an RPC at a time.
 /// An RPC may stall or trickle for [#MESSAGE_LIMIT] at most, and its memory is counted in the peer's scope while it

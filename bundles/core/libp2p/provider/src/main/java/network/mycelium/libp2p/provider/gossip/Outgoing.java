@@ -3,7 +3,7 @@ package network.mycelium.libp2p.provider.gossip;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.libp2p.core.gossip.Rpc;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// An encoded RPC. It may wait for many peers at once; its bytes count once, from the first queue that holds it until
 /// the last one has sent it.

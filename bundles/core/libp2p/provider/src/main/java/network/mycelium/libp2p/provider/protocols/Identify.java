@@ -18,7 +18,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.record.PeerRecord;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// libp2p/specs identify: asks each new peer who it is and what it offers, answers the same, and pushes to connected
 /// peers when what this node offers or where it listens has changed. Changes within a moment go out together. A peer is

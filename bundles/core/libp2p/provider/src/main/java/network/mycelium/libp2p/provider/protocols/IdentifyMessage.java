@@ -11,7 +11,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.keys.PublicKey;
 import network.mycelium.libp2p.core.record.PeerRecord;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// What a peer tells of itself (libp2p/specs identify).
 ///

@@ -2,8 +2,8 @@ package network.mycelium.libp2p.provider.protocols;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// Writes an identify message in as many parts as it takes for others to read it: rust-libp2p takes 4 KiB in one,
 /// go-libp2p ten of 8 KiB. What does not fit into ten is left out.

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.node.metrics.Metric;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
 import org.junit.jupiter.api.Test;
 
 class ProtocolTableTest {

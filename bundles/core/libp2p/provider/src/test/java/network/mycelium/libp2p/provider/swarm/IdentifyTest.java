@@ -20,11 +20,11 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.libp2p.core.record.Envelope;
 import network.mycelium.libp2p.core.record.PeerRecord;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.hostile.HostilePeer;
 import network.mycelium.libp2p.provider.channel.Multistream;
 import network.mycelium.libp2p.provider.protocols.Identify;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -10,8 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.libp2p.AddressManager.Observed;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.core.keys.NodeKey;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.hostile.HostilePeer;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

@@ -13,9 +13,9 @@ import java.util.concurrent.CountDownLatch;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host.Usage;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.hostile.HostilePeer;
 import network.mycelium.libp2p.provider.protocols.Ping;
+import network.mycelium.wire.Delimited;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 

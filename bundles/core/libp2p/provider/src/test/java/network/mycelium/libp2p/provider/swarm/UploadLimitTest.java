@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.time.Duration;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.libp2p.provider.connections.Settings;
 import network.mycelium.libp2p.provider.peers.PeerBook;
 import network.mycelium.libp2p.provider.yamux.Uplink;
+import network.mycelium.wire.TimedInput;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

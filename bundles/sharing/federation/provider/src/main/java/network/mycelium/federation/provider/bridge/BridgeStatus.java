@@ -5,7 +5,7 @@ import java.util.Optional;
 import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.BridgeEntry;
 import network.mycelium.federation.core.WireMessage;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// What a bridge reports to the members of its network.
 ///

@@ -19,8 +19,8 @@ import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.TimedInput;
 
 /// Opens and serves the streams of operations between bridges. Thread-safe.
 final class BridgeStreams {

@@ -12,8 +12,8 @@ import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.TimedInput;
 
 /// Lists services for a network without an agreement, which the isolation mode `permissive` allows.
 public final class Discovery {

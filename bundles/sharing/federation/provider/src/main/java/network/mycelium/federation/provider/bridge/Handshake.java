@@ -16,9 +16,9 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.libp2p.core.wire.TimedInput;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
+import network.mycelium.wire.TimedInput;
 
 /// The start of a session: a greeting, then both proofs. A stranger learns nothing, and its work is bounded.
 final class Handshake {

@@ -6,7 +6,7 @@ import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.ProvenAgreement;
 import network.mycelium.federation.core.ServiceListing;
 import network.mycelium.federation.core.WireMessage;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// One agreement on one bridge, as the members see it.
 ///

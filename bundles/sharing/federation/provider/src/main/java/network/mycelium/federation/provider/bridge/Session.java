@@ -14,9 +14,9 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// The control stream between two bridges after their handshake. It carries pings, service listings and new proofs.
 /// Thread-safe.

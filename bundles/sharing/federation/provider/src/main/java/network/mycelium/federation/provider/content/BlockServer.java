@@ -19,8 +19,8 @@ import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.federation.provider.stream.OperationHandler;
 import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.ipfs.ExportSet;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.wire.Delimited;
 
 /// Serves the blocks under exported roots on a bridge. A stream belongs to one root, so it ends with that export.
 /// Every other block is absent, whether the network has it or not. Thread-safe.

@@ -7,9 +7,9 @@ import java.util.Optional;
 import network.mycelium.federation.core.WireMessage;
 import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.ipfs.ContentOrigin;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// The importing end of a stream of the operation `blocks`. It sends binary CIDs, and receives one response for each.
 record BlockTransfer(BridgeStream stream) implements ContentOrigin.Transfer {

@@ -28,7 +28,7 @@ import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Follows this network's bridges, and opens streams through the nearest. One thread calls [#update] and [#close]; the
 /// other methods are thread-safe.

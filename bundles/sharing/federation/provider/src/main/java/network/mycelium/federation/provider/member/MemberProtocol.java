@@ -14,8 +14,8 @@ import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 
 /// The protocol between a member and a bridge of its network. A stream starts with one request.
 final class MemberProtocol {

@@ -21,9 +21,9 @@ import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.TimedInput;
 import network.mycelium.node.command.Access;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.TimedInput;
 
 /// Serves [MemberProtocol] on a bridge. Thread-safe.
 public final class MemberServer implements AutoCloseable {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import network.mycelium.federation.core.WireMessage;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// The move in progress, in `state/move`. The launcher sets that file aside with the former network's data.
 record MoveJournal(Path file) {

@@ -23,10 +23,10 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Sealing;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
-import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.node.command.Access;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.ProtoWriter;
+import network.mycelium.wire.RequestResponse;
 
 /// Takes a ticket from a member of one network through the bridges to its issuer in another. The member signs the
 /// request and encrypts it for the issuer, so no bridge can read the ticket or use it for another key. Thread-safe.

@@ -2,7 +2,7 @@ package network.mycelium.federation.provider.service;
 
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.WireMessage;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// The request of [Operation#SERVICE]. A [Reply] follows once a replica has accepted it, and then the payload.
 ///

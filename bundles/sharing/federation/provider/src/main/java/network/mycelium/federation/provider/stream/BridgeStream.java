@@ -3,7 +3,7 @@ package network.mycelium.federation.provider.stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// A stream to another network. The bridges limit its bandwidth, and reset it when the agreement no longer allows it.
 ///

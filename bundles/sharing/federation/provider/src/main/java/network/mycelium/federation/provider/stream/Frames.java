@@ -3,7 +3,7 @@ package network.mycelium.federation.provider.stream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.Function;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 
 /// Reads messages of other nodes.
 public final class Frames {

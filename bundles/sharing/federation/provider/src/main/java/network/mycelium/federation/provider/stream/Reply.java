@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.WireMessage;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// Whether a request is admitted.
 ///

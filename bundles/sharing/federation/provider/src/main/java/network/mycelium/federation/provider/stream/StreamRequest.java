@@ -3,7 +3,7 @@ package network.mycelium.federation.provider.stream;
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.core.WireMessage;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// Opens a stream of an operation.
 ///

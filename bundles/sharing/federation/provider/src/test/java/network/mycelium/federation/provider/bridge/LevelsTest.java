@@ -26,7 +26,7 @@ import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
+import network.mycelium.wire.Delimited;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

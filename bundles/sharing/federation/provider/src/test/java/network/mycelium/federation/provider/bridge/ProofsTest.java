@@ -26,8 +26,8 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -21,7 +21,7 @@ import network.mycelium.federation.provider.lab.TwoNetworks;
 import network.mycelium.federation.provider.member.Partner;
 import network.mycelium.federation.provider.stream.RefusedException;
 import network.mycelium.federation.provider.stream.UnavailableException;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

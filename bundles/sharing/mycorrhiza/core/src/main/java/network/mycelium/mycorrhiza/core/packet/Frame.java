@@ -3,9 +3,9 @@ package network.mycelium.mycorrhiza.core.packet;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.mycorrhiza.mesh.Information;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// A packet on one link: the message `PacketFrame` of `mesh.proto`. Only the packet is signed.
 ///

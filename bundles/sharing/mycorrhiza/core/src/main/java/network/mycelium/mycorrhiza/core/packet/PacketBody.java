@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.mycorrhiza.mesh.Destination;
 import network.mycelium.mycorrhiza.mesh.Information;
 import network.mycelium.mycorrhiza.mesh.PacketPriority;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The signed bytes of a packet: the message `PacketBody` of `mesh.proto`.
 ///

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.mycorrhiza.core.mesh.wire.PacketFrame;
 import network.mycelium.mycorrhiza.market.Price;
 import network.mycelium.mycorrhiza.mesh.Destination;
@@ -21,6 +20,7 @@ import network.mycelium.mycorrhiza.mesh.Information;
 import network.mycelium.mycorrhiza.mesh.PacketPriority;
 import network.mycelium.schemas.VectorPage;
 import network.mycelium.testing.Seeds;
+import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
 
 class PacketRefusalTest {

@@ -14,8 +14,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.mycorrhiza.core.market.BrokerView;
 import network.mycelium.mycorrhiza.core.market.MarketMember;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
@@ -28,6 +26,8 @@ import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.support.protobuf.StrictParser;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
 
 /// Reads the broker's view and rounds, and the members' grant logs. Members with read-only access may ask, as they may
 /// run the commands that show the responses.

@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.mycorrhiza.core.market.MarketPorts;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The offer, the open requests and the receipts, in memory and in a log. Each record of the log has a batch of
 /// changes,

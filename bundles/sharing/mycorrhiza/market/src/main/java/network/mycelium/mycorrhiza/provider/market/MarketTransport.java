@@ -19,14 +19,14 @@ import java.util.function.BiConsumer;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.Delimited;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
-import network.mycelium.libp2p.core.wire.RequestServer;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
 import network.mycelium.mycorrhiza.core.market.MarketPorts;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.metrics.Counter;
+import network.mycelium.wire.Delimited;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
+import network.mycelium.wire.RequestServer;
 
 /// Carries the market's one-way messages. A request is a batch of messages, each after its length as a varint, and the
 /// response is empty. Each recipient has its own queue and thread, so an unreachable member delays no other.

@@ -1,8 +1,8 @@
 package network.mycelium.kubernetes.core.schema.openapi;
 
 import network.mycelium.kubernetes.core.object.JsonObject;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
 import network.mycelium.node.command.Json;
+import network.mycelium.wire.ProtoWriter;
 
 /// Encodes an OpenAPI 2 document as the message `openapi.v2.Document`, the only form that kubectl and Helm read. It
 /// covers what they use: the schemas, and the query parameters of each PATCH.

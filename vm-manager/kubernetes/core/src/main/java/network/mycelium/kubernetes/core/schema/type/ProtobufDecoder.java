@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.schema.text.JsonBody;
-import network.mycelium.libp2p.core.wire.ProtoReader;
+import network.mycelium.wire.ProtoReader;
 
 /// Decodes `application/vnd.kubernetes.protobuf`: a magic number, and an envelope with the type and the object.
 

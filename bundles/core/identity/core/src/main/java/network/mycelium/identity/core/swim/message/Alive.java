@@ -3,7 +3,7 @@ package network.mycelium.identity.core.swim.message;
 import java.util.Arrays;
 import java.util.Optional;
 import network.mycelium.identity.core.wire.Hash;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoWriter;
 
 /// A member's signed word that it lives, and what it tells of itself. The arrays are not copied: nobody changes them.
 ///

@@ -15,8 +15,8 @@ import network.mycelium.identity.core.swim.message.Message.News;
 import network.mycelium.identity.core.swim.message.Message.Pace;
 import network.mycelium.identity.core.swim.message.Message.Want;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.libp2p.core.wire.ProtoReader;
-import network.mycelium.libp2p.core.wire.ProtoWriter;
+import network.mycelium.wire.ProtoReader;
+import network.mycelium.wire.ProtoWriter;
 
 /// The bytes of messages, as `swim.proto` of the api says. Signatures are signed envelopes: who signed and what is read
 /// from them here, and whether it is genuine is asked later, if it is news at all.

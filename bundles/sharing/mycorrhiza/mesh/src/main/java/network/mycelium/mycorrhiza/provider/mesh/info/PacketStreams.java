@@ -18,10 +18,10 @@ import java.util.function.Function;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.libp2p.core.wire.Delimited;
 import network.mycelium.mycorrhiza.core.packet.PacketRouter;
 import network.mycelium.mycorrhiza.core.packet.Reception;
 import network.mycelium.node.command.CallerSlots;
+import network.mycelium.wire.Delimited;
 
 /// Carries frames over `/mycelium/packet/1`. A stream goes one way and stays open between frames, so a frame costs no
 /// round trip. Thread-safe.

@@ -21,8 +21,6 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.PeerInfo;
-import network.mycelium.libp2p.core.wire.MessageCodec;
-import network.mycelium.libp2p.core.wire.RequestResponse;
 import network.mycelium.mycorrhiza.core.card.CardCodec;
 import network.mycelium.mycorrhiza.core.card.CardExchange;
 import network.mycelium.mycorrhiza.core.card.CardExchange.Kind;
@@ -32,6 +30,8 @@ import network.mycelium.mycorrhiza.core.card.MeshProfile;
 import network.mycelium.mycorrhiza.core.card.SignedCard;
 import network.mycelium.support.gossip.AntiEntropy;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.wire.MessageCodec;
+import network.mycelium.wire.RequestResponse;
 
 /// Runs a [MeshMember] on a libp2p host. One lock guards the member, and no call waits for the network under it.
 final class MeshDriver implements MeshNetwork, ConnectionListener {

@@ -1,4 +1,4 @@
-package network.mycelium.libp2p.core.wire;
+package network.mycelium.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package network.mycelium.libp2p.core.wire;
+package network.mycelium.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;

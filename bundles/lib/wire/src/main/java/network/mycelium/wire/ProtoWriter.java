@@ -1,4 +1,4 @@
-package network.mycelium.libp2p.core.wire;
+package network.mycelium.wire;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;

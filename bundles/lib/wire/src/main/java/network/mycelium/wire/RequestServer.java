@@ -1,4 +1,4 @@
-package network.mycelium.libp2p.core.wire;
+package network.mycelium.wire;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -14,11 +14,11 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.RequestMetrics.Outcome;
 import network.mycelium.node.command.CallerSlots;
 import network.mycelium.node.command.CallerSlots.Slot;
 import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
+import network.mycelium.wire.RequestMetrics.Outcome;
 
 /// The server of a [RequestResponse] protocol. It resets the stream of a request that it rejects, unless a response
 /// is configured for that case. The host publishes its metrics while it is registered.

@@ -1,4 +1,4 @@
-package network.mycelium.libp2p.core.wire;
+package network.mycelium.wire;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -7,7 +7,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.libp2p.core.wire.RequestMetrics.Outcome;
+import network.mycelium.wire.RequestMetrics.Outcome;
 
 /// A protocol with one request and one response per stream, each prefixed with its length. This class is the client,
 /// and [#server] creates the handler.
