@@ -110,8 +110,9 @@ class QuorumCompactionTest extends TestNodes {
         for (TestNode validator : validators.subList(0, 3)) {
             validator.quorum.sign(last);
         }
+        // The compaction may remove that statement at once.
+        await().until(() -> validators.getFirst().statements.of(KIND).size() != Compactor.DUE);
         // A node looks for removed objects once in 64 changes.
-        await().until(() -> validators.getFirst().statements.find(KIND, "last").isPresent());
         for (int i = 0; i < 200 && founder.statements.of(KIND).size() > 1; i++) {
             founder.statements.publish("label", "other", new byte[] {(byte) i}, FOREVER);
             long sequence = i + 1L;
