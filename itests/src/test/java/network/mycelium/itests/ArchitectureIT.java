@@ -95,6 +95,7 @@ class ArchitectureIT {
         assertThat(brokenBetween((from, to) -> EXPORTED.contains(to)
                                 || CORE.test(to)
                                 || TOOLS.test(to)
+                                || to.equals("network.mycelium.wire")
                                 || (from.equals(SIMULATOR)
                                         && Layers.capability(to).equals(SIMULATION))
                         ? null
@@ -120,8 +121,7 @@ class ArchitectureIT {
                 .isEmpty();
         Set<String> broken = new TreeSet<>();
         for (JavaClass type : CLASSES) {
-            // It waits for real input, with a real limit.
-            if (!CORE.test(type.getPackageName()) || type.getSimpleName().equals("TimedInput")) {
+            if (!CORE.test(type.getPackageName())) {
                 continue;
             }
             for (JavaAccess<?> access : type.getAccessesFromSelf()) {
@@ -315,15 +315,22 @@ class ArchitectureIT {
     }
 
     @Test
-    void a_capability_knows_what_is_below_and_its_equals_and_a_surface_is_above_all() {
+    void a_capability_knows_what_is_below_it_and_not_its_equals() {
         assertThat(Layers.mayKnow("identity", "libp2p")).isTrue();
         assertThat(Layers.mayKnow("libp2p", "identity")).isFalse();
-        assertThat(Layers.mayKnow("tuner", "component")).isTrue();
-        assertThat(Layers.mayKnow("tuner", "market")).isTrue();
-        assertThat(Layers.mayKnow("component", "tuner")).isFalse();
-        assertThat(Layers.mayKnow("http", "tuner")).isTrue();
-        assertThat(Layers.mayKnow("http", "shell")).isFalse();
-        assertThat(Layers.mayKnow("tuner", "http")).isFalse();
+        assertThat(Layers.mayKnow("kubernetes", "containers")).isTrue();
+        assertThat(Layers.mayKnow("containers", "mycorrhiza")).isFalse();
+        assertThat(Layers.mayKnow("kubernetes", "telemetry")).isFalse();
+        assertThat(Layers.mayKnow("telemetry", "kubernetes")).isFalse();
+    }
+
+    @Test
+    void the_diagram_has_each_capability_once() {
+        assertThat(Layers.capabilities())
+                .containsExactlyInAnyOrderElementsOf(CLASSES.stream()
+                        .map(type -> Layers.capability(type.getPackageName()))
+                        .distinct()
+                        .toList());
     }
 
     private static boolean isJdk(String name) {

@@ -25,7 +25,7 @@ record BuiltModule(String path, Path classes, Attributes headers) {
     private static final Pattern COMPONENT = Pattern.compile("mycelium\\.component=\"?([\\w-]+)");
 
     /// Tools of the build and of the tests.
-    private static final Pattern TOOL = Pattern.compile("bnd/.*|itests.*|bench|.*/(distribution|schemas)");
+    private static final Pattern TOOL = Pattern.compile("bnd/.*|itests.*|bench|.*/distribution");
 
     /// All bundles, in the order of the build.
     ///

@@ -1,33 +1,36 @@
 package network.mycelium.itests;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/// The layers of the node, by the names of packages: the first part after `network.mycelium` is the capability that a
-/// package belongs to. A capability that is named here nowhere is one of the many above the core.
+/// The layers that ARCHITECTURE.md draws. The first part of a package after `network.mycelium` is its capability.
 final class Layers {
     private static final String ROOT = "network.mycelium.";
 
-    /// From below; those in one line know nothing of each other.
-    private static final List<List<String>> ORDER = List.of(
-            List.of("files", "support", "tar"),
-            List.of("backup"),
-            List.of("node"),
-            List.of("storage"),
-            List.of("libp2p"),
-            List.of("identity"),
-            List.of("repository"),
-            List.of("component"),
-            List.of("trust"),
-            List.of("spores"),
-            List.of("bft"));
-
-    /// They show what others bring, so they are above all.
-    private static final List<String> SURFACES = List.of("shell", "http", "dashboard");
-
-    /// Brings other nodes' commands to the shell, and the shell to other nodes.
-    private static final String REMOTE = "remote";
+    /// From the top; those in one row know nothing of each other.
+    private static final List<List<String>> ROWS = rows();
 
     private Layers() {}
+
+    private static List<List<String>> rows() {
+        try {
+            return Files.readAllLines(ForeignPeers.checkout().resolve("ARCHITECTURE.md")).stream()
+                    .dropWhile(line -> !line.equals("```layers"))
+                    .takeWhile(line -> !line.equals("```"))
+                    .filter(line -> line.startsWith("│"))
+                    .map(line -> List.of(line.split("│", -1)[1].strip().split(" +", -1)))
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static List<String> capabilities() {
+        return ROWS.stream().flatMap(List::stream).toList();
+    }
 
     static boolean isOurs(String name) {
         return name.startsWith(ROOT);
@@ -35,27 +38,19 @@ final class Layers {
 
     /// Which capability a package belongs to.
     static String capability(String name) {
-        return name.substring(ROOT.length()).split("\\.")[0];
+        String first = name.substring(ROOT.length()).split("\\.")[0];
+        return first.equals("wire") ? "libp2p" : first;
     }
 
     /// Whether one capability may know another one's api.
     static boolean mayKnow(String from, String to) {
-        boolean equals = height(from) == ORDER.size() && height(to) == ORDER.size();
-        return from.equals(to) || equals || height(from) > height(to);
+        return from.equals(to) || row(from) < row(to);
     }
 
-    private static int height(String capability) {
-        if (capability.equals(REMOTE)) {
-            return ORDER.size() + 2;
-        }
-        if (SURFACES.contains(capability)) {
-            return ORDER.size() + 1;
-        }
-        for (int height = 0; height < ORDER.size(); height++) {
-            if (ORDER.get(height).contains(capability)) {
-                return height;
-            }
-        }
-        return ORDER.size();
+    private static int row(String capability) {
+        return IntStream.range(0, ROWS.size())
+                .filter(row -> ROWS.get(row).contains(capability))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(capability + " is missing in the layers of ARCHITECTURE.md"));
     }
 }

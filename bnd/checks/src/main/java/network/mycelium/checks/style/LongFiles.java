@@ -2,7 +2,7 @@ package network.mycelium.checks.style;
 
 import java.util.List;
 
-/// Java files are read by people: most have under 300 lines, and none has more than the limit.
+/// A long Java file usually has several jobs. One that has a single job stays whole, with an entry in `exceptions.txt`.
 record LongFiles(int limit) implements Rule {
     @Override
     public String name() {
@@ -17,7 +17,7 @@ record LongFiles(int limit) implements Rule {
                         file.path(),
                         limit + 1,
                         name(),
-                        "%d lines exceed the limit of %d; split the file by responsibility"
+                        "%d lines are more than %d; split the file by its jobs, or name its one job in exceptions.txt"
                                 .formatted(file.lines().size(), limit)))
                 .toList();
     }

@@ -60,7 +60,9 @@ final class Rules {
             banned(
                     "console-output",
                     file -> file.is("java")
-                            && file.path().matches("(bundles|component-manager|repository-index)/.*/src/main/.*"),
+                            && file.path()
+                                    .matches(
+                                            "(bundles|component-manager|repository-index|vm-manager/kubernetes)/.*/src/main/.*"),
                     "\\bSystem\\.(out|err)\\.print",
                     "log it with System.Logger, or return it from a command"));
 
