@@ -48,7 +48,7 @@ record BuiltModule(String path, Path classes, Attributes headers) {
         return paths(checkout).stream().map(path -> classes(checkout, path)).toList();
     }
 
-    private static List<String> paths(Path checkout) throws IOException {
+    static List<String> paths(Path checkout) throws IOException {
         return MODULE.matcher(Files.readString(checkout.resolve("pom.xml")))
                 .results()
                 .map(module -> module.group(1))
