@@ -1,0 +1,2 @@
+/// What the host has and uses.
+package network.mycelium.support.host;
