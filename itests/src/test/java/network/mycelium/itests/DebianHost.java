@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import network.mycelium.itests.CleanRoot.Result;
 
-/// The Debian of `scripts/debian-host` in an emulator, with systemd, cgroup v2 and AppArmor. It reaches no network. Its
-/// ports 22 and 8080 are forwarded from loopback.
+/// The Debian of `scripts/debian-host` in an emulator, with systemd, cgroup v2 and a security module. It reaches no
+/// network. Its ports 22 and 8080 are forwarded from loopback.
 final class DebianHost implements AutoCloseable {
     /// A node takes minutes to boot there.
     private static final Duration LONGEST = Duration.ofMinutes(20);
@@ -24,9 +24,10 @@ final class DebianHost implements AutoCloseable {
     private final int webPort = freePort();
     private Process qemu;
 
-    DebianHost(Path directory) throws IOException, InterruptedException {
+    /// @param module `apparmor` or `selinux`
+    DebianHost(Path directory, String module) throws IOException, InterruptedException {
         this.directory = directory;
-        String built = CleanRoot.run(ForeignPeers.checkout().resolve("scripts/debian-host"))
+        String built = CleanRoot.run(ForeignPeers.checkout().resolve("scripts/debian-host"), module)
                 .ok()
                 .output();
         system = Path.of(built.lines().toList().getLast());
@@ -60,7 +61,9 @@ final class DebianHost implements AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("console").toFile())
                 .start();
-        eventually("systemctl is-system-running --wait");
+        // Debian's SELinux policy fails a unit that nothing here needs.
+        eventually(
+                "systemctl is-system-running --wait || [ $(systemctl is-system-running) = degraded -a -e /sys/fs/selinux/enforce ]");
     }
 
     /// Shuts down in order, and boots again.

@@ -73,7 +73,15 @@ class DoctorTest {
                 arguments(
                         "mount -t tmpfs none /sys/fs; mkdir /sys/fs/selinux; touch /sys/fs/selinux/enforce",
                         0,
-                        "containers get no label"),
+                        "Install container-selinux"),
+                arguments(
+                        "mount -t tmpfs none /sys/fs; mkdir -p /sys/fs/selinux/booleans;"
+                                + " touch /sys/fs/selinux/{enforce,context,booleans/container_use_host_all_caps};"
+                                + " mount -t tmpfs none /etc/selinux; mkdir -p /etc/selinux/a/contexts;"
+                                + " echo SELINUXTYPE=a >/etc/selinux/config;"
+                                + " echo 'process = \"u:r:t:s0\"' >/etc/selinux/a/contexts/lxc_contexts",
+                        0,
+                        "cp /run/mycelium/mycelium.cil /root; semodule -i /root/mycelium.cil"),
                 arguments("listen 4001", 1, "Another program listens on the node's port 4001"),
                 arguments("listen 53", 0, "A DNS server listens on all addresses"),
                 arguments("mount -t tmpfs -o size=9m none 'my home'", 1, "has 9 MiB free"),

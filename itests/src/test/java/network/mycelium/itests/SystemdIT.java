@@ -84,7 +84,7 @@ class SystemdIT {
         String train = "dpkg-deb -x $0 $1; cd $1/usr/lib/mycelium; ./mycelium train; tar -cf $2 node.aot node.aot.key";
         CleanRoot.run("sh", "-ec", train, node, temp.resolve("trained"), cache).ok();
 
-        host = new DebianHost(temp);
+        host = new DebianHost(temp, "apparmor");
         host.boot("");
         host.copy(node, "node.deb");
         host.copy(node.resolveSibling(containers), "containers.deb");

@@ -47,7 +47,7 @@ record Sessions(Machine machine, ContainerPaths place, ContainerSpec spec) {
         Path pid = place.state().resolve(name + ".pid");
         try {
             // In a file, since it may have secrets, and all see a process's words.
-            Files.writeString(process, new Config(spec, place.profile()).exec(what));
+            Files.writeString(process, new Config(spec, place.confinement()).exec(what));
             List<String> command = new ArrayList<>();
             spec.foreignNetwork().ifPresent(network -> command.addAll(List.of("nsenter", "--net=" + network)));
             command.addAll(machine.runc()

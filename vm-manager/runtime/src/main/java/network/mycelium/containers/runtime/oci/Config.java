@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,13 +47,12 @@ public final class Config {
             List.of("/proc/bus", "/proc/fs", "/proc/irq", "/proc/sys", "/proc/sysrq-trigger");
 
     private final ContainerSpec spec;
-    private final Optional<String> profile;
+    private final Confinement confinement;
     private final User user;
 
-    /// @param profile of AppArmor, which is loaded
-    public Config(ContainerSpec spec, Optional<String> profile) throws RuntimeFault {
+    public Config(ContainerSpec spec, Confinement confinement) throws RuntimeFault {
         this.spec = spec;
-        this.profile = profile;
+        this.confinement = confinement;
         this.user = User.find(spec.user(), spec.layers());
     }
 
@@ -69,6 +67,7 @@ public final class Config {
         linux.put("sysctl", new Sysctls(spec).byRunc());
         linux.put("maskedPaths", MASKED);
         linux.put("readonlyPaths", READ_ONLY);
+        confinement.labels().ifPresent(labels -> linux.put("mountLabel", labels.file()));
         if (spec.security().seccomp()) {
             linux.put("seccomp", Seccomp.profile(spec.limits().devices()));
         }
@@ -137,7 +136,8 @@ public final class Config {
                 rlimits(),
                 "capabilities",
                 Map.of("bounding", rights, "permitted", rights, "effective", rights)));
-        profile.ifPresent(name -> process.put("apparmorProfile", name));
+        confinement.profile().ifPresent(name -> process.put("apparmorProfile", name));
+        confinement.labels().ifPresent(labels -> process.put("selinuxLabel", labels.process()));
         return process;
     }
 

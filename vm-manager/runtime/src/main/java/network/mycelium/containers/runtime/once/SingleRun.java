@@ -23,6 +23,7 @@ import network.mycelium.containers.run.ContainerRun;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.Usage;
 import network.mycelium.containers.runtime.oci.Config;
+import network.mycelium.containers.runtime.oci.Confinement;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Limits;
@@ -112,13 +113,14 @@ public final class SingleRun implements AutoCloseable {
         requireOpen();
         try {
             // Looks up the image's user.
-            var _ = new Config(spec, Optional.empty());
+            var _ = new Config(spec, Confinement.NONE);
         } catch (RuntimeFault e) {
             throw new IllegalArgumentException(e.getMessage() + ".", e);
         }
-        paths.prepare(spec, machine);
-        Files.createDirectory(paths.state().resolve("out"));
+        Files.createDirectory(Folders.secret(paths.state()).resolve("out"));
         createMountPoints(Files.createDirectory(paths.state().resolve("inputs")));
+        paths.prepare(spec, machine);
+        paths.relabel(spec, machine);
         var variables = new HashMap<>(ContainerPaths.layers(spec));
         variables.put("ROOT_OPTIONS", spec.limits().tmpfsSize());
         // The root takes an inode, and one more entry shows that the program exceeded the limit.

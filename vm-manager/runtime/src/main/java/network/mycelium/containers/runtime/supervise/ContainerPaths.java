@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.namespace.UserNamespace;
 import network.mycelium.containers.runtime.oci.Config;
+import network.mycelium.containers.runtime.oci.Confinement;
+import network.mycelium.containers.runtime.oci.Confinement.Labels;
 import network.mycelium.containers.runtime.oci.Sysctls;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.SpecFile;
@@ -28,6 +30,8 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     private static final Pattern DENIED = Pattern.compile("[Oo]peration not permitted|are you root\\?");
     private static final int LAST_BYTES = 512;
     private static final String PROFILE = "apparmor";
+    private static final String PROCESS_LABEL = "process-label";
+    private static final String FILE_LABEL = "file-label";
 
     /// How a program ended.
     ///
@@ -44,6 +48,15 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     /// Writes all that the supervisor needs.
     public void prepare(ContainerSpec spec, Machine machine) throws RuntimeFault, IOException {
         Folders.secret(state);
+        Optional<String> profile =
+                spec.security().appArmor() ? machine.modules().loadProfile(machine.state()) : Optional.empty();
+        mark(PROFILE, profile.orElse(""));
+        machine.modules().selinux().assign(machine, this, spec);
+        write(spec, machine);
+    }
+
+    /// Writes the rest, once its confinement is recorded.
+    void write(ContainerSpec spec, Machine machine) throws RuntimeFault, IOException {
         Folders.secret(own);
         Folders.secret(logs);
         // The container's root directory has this mode, which must not depend on the node's umask.
@@ -52,12 +65,9 @@ public record ContainerPaths(Path state, Path own, Path logs) {
         Files.createDirectories(own.resolve("work"));
         Files.createDirectories(state.resolve(Config.ROOT));
         String group = machine.group(spec.id());
-        Optional<String> profile =
-                spec.security().appArmor() ? machine.modules().loadProfile(machine.state()) : Optional.empty();
-        mark(PROFILE, profile.orElse(""));
         Files.writeString(
                 state.resolve("config.json"),
-                new Config(spec, profile).container(machine.cgroups(), group, machine.devices()));
+                new Config(spec, confinement()).container(machine.cgroups(), group, machine.devices()));
         link("upper", own.resolve("upper"));
         link("work", own.resolve("work"));
         link("log", logs);
@@ -111,8 +121,32 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     }
 
     /// The AppArmor profile with which it was prepared.
-    public Optional<String> profile() {
+    Optional<String> profile() {
         return Optional.of(read(PROFILE)).filter(name -> !name.isEmpty());
+    }
+
+    /// The SELinux labels with which it was prepared.
+    Optional<Labels> labels() {
+        return Optional.of(read(FILE_LABEL))
+                .filter(file -> !file.isEmpty())
+                .map(file -> new Labels(read(PROCESS_LABEL), file));
+    }
+
+    void label(Labels labels) throws RuntimeFault {
+        mark(PROCESS_LABEL, labels.process());
+        mark(FILE_LABEL, labels.file());
+    }
+
+    public Confinement confinement() {
+        return new Confinement(profile(), labels());
+    }
+
+    /// Lets a labelled container use its mounts. Each run requires it, because the node replaces files such as secrets.
+    public void relabel(ContainerSpec spec, Machine machine) throws RuntimeFault, IOException {
+        Optional<Labels> labels = labels();
+        if (labels.isPresent()) {
+            new MountLabels(machine, Categories.shared(labels.get().file())).relabel(spec);
+        }
     }
 
     /// When the log was how long.

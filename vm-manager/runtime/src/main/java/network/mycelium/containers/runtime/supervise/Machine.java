@@ -40,6 +40,9 @@ public record Machine(
     /// For programs that do next to nothing.
     public static final Duration QUICK = Duration.ofSeconds(30);
 
+    static final String CONTAINERS = "containers";
+    static final String SINGLE_RUNS = "once";
+
     private static final Duration TO_DIE = Duration.ofSeconds(10);
     private static final long LOOK = Duration.ofMillis(20).toNanos();
     private static final String SCRIPT = "supervisor.sh";
@@ -50,9 +53,11 @@ public record Machine(
         // Nodes on one machine keep apart by their homes.
         String name = HexFormat.of().toHexDigits(whole.toString().hashCode());
         Path state = Folders.secret(settings.state().toAbsolutePath().resolve(name));
-        var runc = new Runc(settings.runc(), state.resolve("runc"));
+        Selinux selinux = SecurityModules.OF_HOST.selinux();
+        var runc = new Runc(settings.runc(), state.resolve("runc"), selinux.launcher());
         Cgroups cgroups = Cgroups.ofMachine();
-        Optional<SystemdScope> scope = SystemdScope.ofHost(cgroups, GROUP_PREFIX + name);
+        Optional<SystemdScope> scope =
+                selinux.permitsScopes() ? SystemdScope.ofHost(cgroups, GROUP_PREFIX + name) : Optional.empty();
         var machine = new Machine(whole, state, settings, runc, cgroups, scope, SecurityModules.OF_HOST, new Devices());
         Folders.secret(whole);
         Folders.secret(machine.containers());
@@ -67,7 +72,8 @@ public record Machine(
 
     /// The same, which runs containers by another program.
     public Machine with(String program) {
-        return new Machine(home, state, settings, new Runc(program, runc.root()), cgroups, scope, modules, devices);
+        var other = new Runc(program, runc.root(), runc.launcher());
+        return new Machine(home, state, settings, other, cgroups, scope, modules, devices);
     }
 
     /// Names the limits and the confinement that this host does not give containers.
@@ -89,12 +95,12 @@ public record Machine(
     }
 
     public Path containers() {
-        return state.resolve("containers");
+        return state.resolve(CONTAINERS);
     }
 
     /// Has a directory for each container that runs once.
     public Path singleRuns() {
-        return state.resolve("once");
+        return state.resolve(SINGLE_RUNS);
     }
 
     public Path logs() {
@@ -223,6 +229,8 @@ public record Machine(
                 path,
                 "RUNC",
                 runc.program(),
+                "LAUNCHER",
+                String.join(" ", runc.launcher()),
                 "RUNC_ROOT",
                 runc.root().toString(),
                 "LOG_BYTES",

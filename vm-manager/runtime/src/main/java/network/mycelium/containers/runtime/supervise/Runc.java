@@ -14,7 +14,8 @@ import network.mycelium.support.deadline.ProcessTimeout;
 ///
 /// @param program name or path
 /// @param root where runc keeps its states
-public record Runc(String program, Path root) {
+/// @param launcher the command that starts it, if any
+public record Runc(String program, Path root, List<String> launcher) {
     /// Even on a machine that is short of everything it answers in a few seconds.
     private static final Duration LONGEST = Duration.ofSeconds(30);
 
@@ -33,7 +34,8 @@ public record Runc(String program, Path root) {
     }
 
     public List<String> command(String... words) {
-        var command = new ArrayList<>(List.of(program, "--root", root.toString()));
+        var command = new ArrayList<>(launcher);
+        command.addAll(List.of(program, "--root", root.toString()));
         command.addAll(List.of(words));
         return command;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.containers.runtime.RuntimeFault;
 
-/// The Linux security modules of a host. Containers get an AppArmor profile, but no SELinux label. Thread-safe.
+/// The Linux security modules of a host. Containers get an AppArmor profile, or labels from [Selinux]. Thread-safe.
 public final class SecurityModules {
     static final SecurityModules OF_HOST = new SecurityModules(Path.of("/"));
 
@@ -19,6 +19,7 @@ public final class SecurityModules {
     private static final String PROFILE = "mycelium-default";
 
     private final Path root;
+    private final Selinux selinux;
     /// Whether this process has loaded the profile. One of that name may be of another release.
     private boolean isCurrent;
 
@@ -26,6 +27,11 @@ public final class SecurityModules {
 
     SecurityModules(Path root) {
         this.root = root;
+        this.selinux = new Selinux(new SelinuxPolicy(root), SelinuxTrial::problem);
+    }
+
+    Selinux selinux() {
+        return selinux;
     }
 
     /// Loads the profile if the kernel lacks it, as after `aa-remove-unknown`.
@@ -66,14 +72,11 @@ public final class SecurityModules {
 
     /// Says which module of this host does not confine containers.
     Optional<String> warning() {
-        if (Files.exists(root.resolve("sys/fs/selinux/enforce"))) {
-            return Optional.of("containers get no SELinux label");
-        }
         if (hasAppArmor() && parser().isEmpty()) {
             return Optional.of(
                     "containers get no AppArmor profile without apparmor_parser (Debian's package apparmor)");
         }
-        return Optional.of(failure).filter(text -> !text.isEmpty());
+        return Optional.of(failure).filter(text -> !text.isEmpty()).or(selinux::warning);
     }
 
     /// As runc decides it.

@@ -41,6 +41,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
                 // The host may have unloaded it since the last run. If it stays so, runc refuses the start.
                 var _ = machine.modules().loadProfile(machine.state());
             }
+            place.relabel(spec, machine);
             Process process = place.isStaged()
                     ? superviseStaged(machine, place, spec)
                     : machine.supervise("run", place.state(), ContainerPaths.layers(spec));

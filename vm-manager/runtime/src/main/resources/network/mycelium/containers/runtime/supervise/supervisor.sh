@@ -9,6 +9,7 @@
 # `log` to the folder of its log, `freezer` and `memory` to its control groups, and `fence` to its fence, if it has one.
 # A link `net` leads to a network namespace that runc inherits, because its configuration names none.
 # A container in a user namespace also has `stage` for its mounts, and a link `root-mount` to where its root goes.
+# With SELinux, `file-label` has the label of its files, and $LAUNCHER keeps programs in the domain of the node.
 # From here it has `supervisor` with this process, `pid` once the program runs, and `ended` afterwards: exit code, and programs killed for their memory.
 LC_ALL=C
 export LC_ALL
@@ -99,11 +100,16 @@ away() {
     done
 } 2>/dev/null
 
+# The mount option that gives all files the container's label. The quotes protect the comma between its categories.
+context() {
+    [ ! -s file-label ] || printf ',context="%s"' "$(cat file-label)"
+}
+
 # Lets the node add the ID-mapped mounts: it waits for a line, and sends one when it is done.
 stage() {
-    mount -t tmpfs -o mode=755,size=64k stage stage &&
+    $LAUNCHER mount -t tmpfs -o mode=755,size=64k stage stage &&
         mkdir stage/sys &&
-        $enter mount -t sysfs -o ro,nosuid,nodev,noexec sysfs stage/sys &&
+        $enter $LAUNCHER mount -t sysfs -o ro,nosuid,nodev,noexec sysfs stage/sys &&
         echo && read -r line
 } 2>runc.log
 
@@ -119,7 +125,7 @@ run() {
         root=root-mount
     fi
     # Both wait for the kernel, so they overlap.
-    mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" $root 2>runc.log &
+    $LAUNCHER mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work$(context)" $root 2>runc.log &
     away
     if ! wait $!; then
         echo "1 0" >ended
@@ -138,7 +144,7 @@ run() {
         exec 4<>in
     fi
     {
-        $enter "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID" <$input 2>&1 4>&-
+        $enter $LAUNCHER "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID" <$input 2>&1 4>&-
         echo $? >code
     } | keep
     read -r code <code
@@ -148,7 +154,7 @@ run() {
             [ "$key" != oom_kill ] || killed=$value
         done <$file
     done
-    "$RUNC" --root "$RUNC_ROOT" delete --force "$ID" 2>/dev/null
+    $LAUNCHER "$RUNC" --root "$RUNC_ROOT" delete --force "$ID" 2>/dev/null
     [ -z "$guard" ] || kill "$guard"
     echo "$code $killed" >ended.new
     mv ended.new ended
@@ -159,13 +165,13 @@ once() {
     cd "$1" || exit 1
     {
         if {
-            mount -t tmpfs -o "$ROOT_OPTIONS,mode=700" tmpfs own &&
+            $LAUNCHER mount -t tmpfs -o "$ROOT_OPTIONS,mode=700" tmpfs own &&
                 mkdir -m 755 own/upper own/work &&
-                mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work" root &&
-                mount -t tmpfs -o "$OUT_OPTIONS,mode=1777,nosuid,nodev" tmpfs out &&
+                $LAUNCHER mount -t overlay overlay -o "lowerdir=$LOWER,upperdir=upper,workdir=work$(context)" root &&
+                $LAUNCHER mount -t tmpfs -o "$OUT_OPTIONS,mode=1777,nosuid,nodev$(context)" tmpfs out &&
                 command -v "$RUNC" >/dev/null
         } 2>runc.log; then
-            "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID"
+            $LAUNCHER "$RUNC" --root "$RUNC_ROOT" --log runc.log run --keep --pid-file pid "$ID"
         fi
         echo $? >code
     } </dev/null &
@@ -176,12 +182,12 @@ once() {
     read -r line
     # The container may still be starting, so one signal is not enough.
     while [ ! -e code ] && kill -0 $running; do
-        "$RUNC" --root "$RUNC_ROOT" kill "$ID" KILL
+        $LAUNCHER "$RUNC" --root "$RUNC_ROOT" kill "$ID" KILL
         nap 2
     done
     read -r line
-    "$RUNC" --root "$RUNC_ROOT" delete --force "$ID"
-    umount -l root own out
+    $LAUNCHER "$RUNC" --root "$RUNC_ROOT" delete --force "$ID"
+    $LAUNCHER umount -l root own out
     # A mount that stays would expose its files to rm.
     rmdir root && rm -rf "$1"
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
 import network.mycelium.containers.runtime.device.Devices;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
@@ -35,7 +34,7 @@ class ConfigTest {
                 .limits(new Limits(32 << 20, 1, 77, List.of()))
                 .build();
 
-        assertThat(new Config(spec, Optional.empty()).container(cgroups, "/web", new Devices()))
+        assertThat(new Config(spec, Confinement.NONE).container(cgroups, "/web", new Devices()))
                 .contains("\"pids\"", "\"quota\"")
                 .doesNotContain("\"memory\"");
     }

@@ -42,10 +42,10 @@ class SecurityModulesTest {
     }
 
     @Test
-    void selinux_is_reported_as_not_applied() throws IOException {
+    void selinux_without_a_container_policy_is_reported() throws IOException {
         write("sys/fs/selinux/enforce", "1");
 
-        assertThat(new SecurityModules(root).warning()).contains("containers get no SELinux label");
+        assertThat(new SecurityModules(root).warning().orElseThrow()).contains("containers get no SELinux label");
     }
 
     @Test
