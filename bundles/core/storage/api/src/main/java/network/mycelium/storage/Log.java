@@ -1,6 +1,8 @@
 package network.mycelium.storage;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// A log of records on the disk, for what must survive before it is acknowledged: a record has an index, the next
@@ -63,6 +65,23 @@ public interface Log {
     /// @throws DamagedException if the record at this index is damaged
     /// @throws IndexOutOfBoundsException before [#first()] or beyond [#next()]
     List<byte[]> read(long from, int bytes);
+
+    /// The records that the log has now, the oldest first. They are read as the stream is consumed, which throws a
+    /// [DamagedException] when it reaches a damaged one.
+    ///
+    /// @since 1.5
+    default Stream<byte[]> records() {
+        long end = next();
+        var index = new AtomicLong(first());
+        return Stream.generate(index::get)
+                .takeWhile(from -> from < Math.min(end, next()))
+                .map(from -> {
+                    List<byte[]> batch = read(from, 1 << 20);
+                    index.addAndGet(batch.size());
+                    return batch.subList(0, (int) Math.min(batch.size(), end - from));
+                })
+                .flatMap(List::stream);
+    }
 
     /// Drops the records before an index, which becomes [#first()]. An index beyond the end empties the log, which then
     /// continues from that index, as after installing a snapshot. The change is on the disk when this returns.
