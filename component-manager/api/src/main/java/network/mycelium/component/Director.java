@@ -8,6 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.component.state.DrainParticipant;
 import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.Member;
+import network.mycelium.identity.Rendezvous;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Does on this node what the network directs, and shows how far the network has come. A service while the
@@ -178,6 +180,26 @@ public interface Director {
                 int leftOut) {
             this(peer, name, alive, maintenance, roles, untaken, components, leftOut, Map.of());
         }
+
+        /// Whether it reports a component, or an instance as `COMPONENT/INSTANCE`, in any state.
+        ///
+        /// @since 3.16
+        public boolean has(String key) {
+            return components.stream().anyMatch(one -> one.component().equals(key));
+        }
+
+        /// Whether it reports a component or an instance as `ACTIVE`.
+        ///
+        /// @since 3.16
+        public boolean runs(String key) {
+            return components.stream()
+                    .anyMatch(one -> one.component().equals(key) && one.state().equals("ACTIVE"));
+        }
+
+        /// @since 3.16
+        public boolean isInMaintenance(Instant now) {
+            return maintenance.filter(now::isBefore).isPresent();
+        }
     }
 
     /// @param version empty if it does not run; of `REJECTED` and `HALTED` the number of the directive
@@ -195,6 +217,31 @@ public interface Director {
 
     /// All members, in the order of their names.
     List<NodeReport> nodes();
+
+    /// The members that are alive, in the order of their names. This node, guests and members in maintenance are among
+    /// them. Use [Member#hasAccess] to select by access, and [Rendezvous] to choose among them.
+    ///
+    /// @since 3.16
+    default List<NodeReport> liveNodes() {
+        return nodes().stream().filter(NodeReport::alive).toList();
+    }
+
+    /// The [live members][#liveNodes] that [run][NodeReport#runs] a component or an instance.
+    ///
+    /// @since 3.16
+    default List<NodeReport> liveNodesRunning(String key) {
+        return liveNodes().stream().filter(node -> node.runs(key)).toList();
+    }
+
+    /// The [live members][#liveNodes] that publish a status line. A bundle announces itself that way if several
+    /// components can contain it, or if the others need a value from it.
+    ///
+    /// @since 3.16
+    default List<NodeReport> liveNodesAnnouncing(String statusLine) {
+        return liveNodes().stream()
+                .filter(node -> node.status().containsKey(statusLine))
+                .toList();
+    }
 
     /// How well a node knows its network since it started.
     enum Stage {

@@ -40,6 +40,13 @@ public record Member(
         return access == Access.RESTRICTED && roles.contains(GUEST_ROLE);
     }
 
+    /// Whether it is not revoked, and has at least this access.
+    ///
+    /// @since 3.14
+    public boolean hasAccess(Access least) {
+        return !revoked && access.compareTo(least) >= 0;
+    }
+
     /// Its peer ids, the present one first.
     public Stream<PeerId> keys() {
         return Stream.concat(Stream.of(peer), formerKeys.stream());

@@ -196,13 +196,18 @@ public interface NetworkIdentity {
         return false;
     }
 
+    /// Whether a peer is a member in good standing with at least that access. A member's former keys count too.
+    ///
+    /// @since 3.14
+    default boolean hasAccess(PeerId peer, Access least) {
+        return member(peer).filter(member -> member.hasAccess(least)).isPresent();
+    }
+
     /// Guards a protocol: a handler calls this before it reads a request.
     ///
     /// @throws IOException if the peer is not a member in good standing with at least that access
     default void require(PeerId peer, Access least) throws IOException {
-        if (member(peer)
-                .filter(member -> !member.revoked() && member.access().compareTo(least) >= 0)
-                .isEmpty()) {
+        if (!hasAccess(peer, least)) {
             throw new IOException("%s is refused: this protocol requires %s access".formatted(peer, least.text()));
         }
     }

@@ -7,6 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 
 /// Which members take care of something, by rendezvous hashing (Thaler and Ravishankar, 1998): every node comes to the
 /// same answer by itself, and when a member comes or goes only its own share moves.
@@ -17,10 +18,23 @@ public final class Rendezvous {
     /// @param members ids, in any order
     /// @return all of them, in the order in which they are chosen
     public static List<String> order(String what, Collection<String> members) {
-        record Weighed(String member, long weight) {}
+        return order(what, members, Function.identity());
+    }
+
+    /// The same order for members of any type.
+    ///
+    /// @param id gives the peer ID of a member as text
+    /// @since 3.14
+    public static <T> List<T> order(String what, Collection<T> members, Function<? super T, String> id) {
+        record Weighed<M>(M member, String id, long weight) {}
         return members.stream()
-                .map(member -> new Weighed(member, weight(what, member)))
-                .sorted(Comparator.comparingLong(Weighed::weight).reversed().thenComparing(Weighed::member))
+                .map(member -> {
+                    String text = id.apply(member);
+                    return new Weighed<>(member, text, weight(what, text));
+                })
+                .sorted(Comparator.<Weighed<T>>comparingLong(Weighed::weight)
+                        .reversed()
+                        .thenComparing(Weighed::id))
                 .map(Weighed::member)
                 .toList();
     }

@@ -2,7 +2,7 @@
 /// ([Statements]) or for some ([SealedStatements]), and who may sign them ([Charters]). A consensus engine uses
 /// [Quorum].
 @Export
-@Version("3.13.0")
+@Version("3.14.0")
 package network.mycelium.identity;
 
 import org.osgi.annotation.bundle.Export;
