@@ -32,6 +32,7 @@ import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.schemas.Schema;
+import network.mycelium.schemas.VectorPage;
 import org.junit.jupiter.api.Test;
 
 /// Each message passes through protobuf-java, which drops what the schema does not declare.
@@ -105,5 +106,35 @@ class SchemaTest {
         check("Reply", new Reply(Reply.Code.REFUSED, "why"), Reply::toBytes, Reply::parse);
         byte[] request = new ServiceRequest("shop.default", 53, true).toBytes();
         assertThat(through("ServiceRequest", request)).isEqualTo(request);
+    }
+
+    /// Most values are defaults, which nodes write too.
+    @Test
+    void messages_have_the_bytes_of_the_vectors() throws IOException {
+        var blocked = new Side(NETWORK, Level.BLOCKED, List.of(), List.of());
+        var none = new Terms("");
+        var half = new Agreement(
+                side, NETWORK, "bob", NONCE, List.of(), none, Limits.DEFAULT, TIME, 0, false, List.of(NONCE), TIME);
+        var listing = new ServiceListing("shop.default", List.of(new ServiceListing.Port("", 80, false)), false);
+        var link = new LinkStatus(
+                NETWORK,
+                LinkStatus.State.DISCONNECTED,
+                Optional.of(new ProvenAgreement(half, 0)),
+                "",
+                List.of(listing));
+        var update = new MemberProtocol.Update(
+                Optional.of(new BridgeStatus(bridge, List.of(link))), Map.of(NETWORK, Duration.ZERO));
+        var open = new StreamRequest(NETWORK, "service", new byte[0]);
+        VectorPage.check(
+                "federation.md",
+                Map.of(
+                        "offer", new Offer(blocked, "", NONCE, none, limits, Duration.ZERO, TIME).toBytes(),
+                        "answer", new Answer(new byte[] {1}, blocked, "").toBytes(),
+                        "isolation", new Isolation(Isolation.Mode.STRICT, List.of()).toBytes(),
+                        "suspension", new Suspension(NONCE, 0).toBytes(),
+                        "reply", Reply.OK.toBytes(),
+                        "service", new ServiceRequest("shop.default", 80, false).toBytes(),
+                        "request", new MemberProtocol.Request(false, Optional.of(open)).toBytes(),
+                        "update", update.toBytes()));
     }
 }
