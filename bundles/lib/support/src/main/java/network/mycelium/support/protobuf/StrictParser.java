@@ -18,6 +18,7 @@ import java.util.Map;
 /// - a singular field that occurs twice, or two fields of one `oneof`
 /// - a known field with the wrong wire type
 /// - a tag, length or 32-bit number that does not fit into 32 bits
+/// - a `bool` other than 0 or 1
 ///
 /// These checks and the [limits][#limit] run before any message is allocated. Unknown fields are accepted and
 /// discarded. Immutable and thread-safe.
@@ -111,6 +112,9 @@ public final class StrictParser<M extends Message> {
         // Writers extend a negative int to 64 bits.
         if (narrow && value != (int) value && value >>> Integer.SIZE != 0) {
             throw new IOException(field.getFullName() + " does not fit into 32 bits");
+        }
+        if (field.getJavaType() == JavaType.BOOLEAN && value != 0 && value != 1) {
+            throw new IOException(field.getFullName() + " is neither 0 nor 1");
         }
     }
 

@@ -35,6 +35,7 @@ class StrictParserTest {
         "088080808010, does not fit into 32 bits",
         "a08080801001, does not fit into 32 bits",
         "1a8080808010, does not fit into 32 bits",
+        "2002, neither 0 nor 1",
         "1a0561, ended unexpectedly",
         "1a01ff, UTF-8",
         "0001, invalid tag",
