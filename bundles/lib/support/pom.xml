@@ -11,5 +11,15 @@
   <dependencies>
     <!-- Only for support.protobuf, whose users declare it themselves. -->
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <!-- As on a node: see jvm.options. -->
+        <configuration><systemPropertyVariables><jdk.http.auth.tunneling.disabledSchemes>none</jdk.http.auth.tunneling.disabledSchemes></systemPropertyVariables></configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
