@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeSet;
 import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.NodeReport;
@@ -38,6 +39,11 @@ public final class Architectures {
     public static String of(NodeReport node) {
         String cpu = node.status().getOrDefault("platform", "").split(" ", 2)[0];
         return node.status().getOrDefault(LABEL, cpu.startsWith("x86-64") ? "amd64" : normalize(cpu));
+    }
+
+    /// The same as [#of], but empty instead of the empty string.
+    public static Optional<String> find(NodeReport node) {
+        return Optional.of(of(node)).filter(name -> !name.isEmpty());
     }
 
     /// The architectures that a selector requires one of; empty if any will do.

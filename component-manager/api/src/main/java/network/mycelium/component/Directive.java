@@ -3,6 +3,7 @@ package network.mycelium.component;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.mycelium.component.state.SharedData;
 import network.mycelium.component.state.StateBinding;
+import network.mycelium.node.resources.Grants;
+import network.mycelium.node.resources.NodeSelector;
 
 /// What the network wants to run where, signed by those who may say so. There is one for a component, and one for each
 /// instance of it; a newer one replaces it.
@@ -326,10 +329,22 @@ public record Directive(
             this(roles, labels, Resources.NONE);
         }
 
+        /// The roles, labels and architectures that it requires. The grant and the resources are left out, because only
+        /// the director has the reports to match them against.
+        public NodeSelector nodes() {
+            Map<String, String> certified = labels;
+            if (labels.containsKey(Architectures.LABEL) || labels.containsKey(Grants.LABEL)) {
+                certified = new HashMap<>(labels);
+                certified.remove(Architectures.LABEL);
+                certified.remove(Grants.LABEL);
+            }
+            return new NodeSelector(roles, certified, Architectures.required(this));
+        }
+
+        /// Takes each label literally. [#nodes] understands those for architectures and grants.
         public boolean selects(
                 Collection<String> memberRoles, Map<String, String> memberLabels, Resources memberResources) {
-            return (roles.isEmpty() || roles.stream().anyMatch(memberRoles::contains))
-                    && memberLabels.entrySet().containsAll(labels.entrySet())
+            return NodeSelector.of(roles, labels).selects(memberRoles, memberLabels)
                     && memberResources.areAtLeast(least);
         }
     }
@@ -418,30 +433,27 @@ public record Directive(
     }
 
     private Directive with(String range, Optional<Rollout> by, Map<String, String> set) {
-        return new Directive(
-                component, range, selector, count, priority, by, expires, sequence, issued, signers, set, once,
-                instance, needs, spread, prefer, state, lifecycle);
+        return toBuilder().versions(range).rollout(by).settings(set).build();
     }
 
     /// The same with another life cycle.
     public Directive with(Lifecycle other) {
-        return new Directive(
-                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, instance, needs, spread, prefer, state, other);
+        return toBuilder().lifecycle(other).build();
     }
 
     /// The same with another declaration of state.
     public Directive with(State other) {
-        return new Directive(
-                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, instance, needs, spread, prefer, other, lifecycle);
+        return toBuilder().state(other).build();
     }
 
     /// The same of an instance.
     public Directive of(String name, Needs takes, Spread over, List<Preference> preferred) {
-        return new Directive(
-                component, versions, selector, count, priority, rollout, expires, sequence, issued, signers, settings,
-                once, name, takes, over, preferred, state, lifecycle);
+        return toBuilder()
+                .instance(name)
+                .needs(takes)
+                .spread(over)
+                .prefer(preferred)
+                .build();
     }
 
     /// Whether an instance may have this name: as a part of a host's name, with dots, of 63 characters at most.
@@ -457,5 +469,153 @@ public record Directive(
     /// What the component manager is asked for.
     public String spec() {
         return versions.isEmpty() ? component : component + "@" + versions;
+    }
+
+    /// Starts an unsigned directive that runs any version of a component on every member.
+    public static Builder builder(String component, Instant expires) {
+        var builder = new Builder();
+        builder.component = component;
+        builder.expires = expires;
+        return builder;
+    }
+
+    /// Starts a copy.
+    public Builder toBuilder() {
+        var copy = new Builder();
+        copy.component = component;
+        copy.versions = versions;
+        copy.selector = selector;
+        copy.count = count;
+        copy.priority = priority;
+        copy.rollout = rollout;
+        copy.expires = expires;
+        copy.sequence = sequence;
+        copy.issued = issued;
+        copy.signers = signers;
+        copy.settings = settings;
+        copy.once = once;
+        copy.instance = instance;
+        copy.needs = needs;
+        copy.spread = spread;
+        copy.prefer = prefer;
+        copy.state = state;
+        copy.lifecycle = lifecycle;
+        return copy;
+    }
+
+    /// Sets the fields of a [Directive] by name. Not thread-safe.
+    public static final class Builder {
+        private String component;
+        private String versions = "";
+        private Selector selector = Selector.EVERY;
+        private int count = ALL;
+        private int priority;
+        private Optional<Rollout> rollout = Optional.empty();
+        private Instant expires;
+        private long sequence;
+        private Instant issued = Instant.EPOCH;
+        private List<String> signers = List.of();
+        private Map<String, String> settings = Map.of();
+        private Once once = Once.NO;
+        private String instance = "";
+        private Needs needs = Needs.NONE;
+        private Spread spread = Spread.NODES;
+        private List<Preference> prefer = List.of();
+        private State state = State.UNDECLARED;
+        private Lifecycle lifecycle = Lifecycle.DEFAULT;
+
+        private Builder() {}
+
+        /// By default any.
+        public Builder versions(String value) {
+            versions = value;
+            return this;
+        }
+
+        /// By default every member.
+        public Builder selector(Selector value) {
+            selector = value;
+            return this;
+        }
+
+        /// By default [Directive#ALL].
+        public Builder count(int value) {
+            count = value;
+            return this;
+        }
+
+        /// By default 0.
+        public Builder priority(int value) {
+            priority = value;
+            return this;
+        }
+
+        /// By default none.
+        public Builder rollout(Optional<Rollout> value) {
+            rollout = value;
+            return this;
+        }
+
+        /// By default none.
+        public Builder settings(Map<String, String> value) {
+            settings = value;
+            return this;
+        }
+
+        /// By default [Once#NO].
+        public Builder once(Once value) {
+            once = value;
+            return this;
+        }
+
+        /// By default the component as a whole.
+        public Builder instance(String value) {
+            instance = value;
+            return this;
+        }
+
+        /// By default nothing.
+        public Builder needs(Needs value) {
+            needs = value;
+            return this;
+        }
+
+        /// By default over nodes.
+        public Builder spread(Spread value) {
+            spread = value;
+            return this;
+        }
+
+        /// By default no member.
+        public Builder prefer(List<Preference> value) {
+            prefer = value;
+            return this;
+        }
+
+        /// By default undeclared.
+        public Builder state(State value) {
+            state = value;
+            return this;
+        }
+
+        /// By default [Lifecycle#DEFAULT].
+        public Builder lifecycle(Lifecycle value) {
+            lifecycle = value;
+            return this;
+        }
+
+        /// What signing sets.
+        public Builder signed(long number, Instant at, List<String> by) {
+            sequence = number;
+            issued = at;
+            signers = by;
+            return this;
+        }
+
+        public Directive build() {
+            return new Directive(
+                    component, versions, selector, count, priority, rollout, expires, sequence, issued, signers,
+                    settings, once, instance, needs, spread, prefer, state, lifecycle);
+        }
     }
 }

@@ -74,4 +74,98 @@ public record JobBody(
                         task.limits(),
                         task.salt()));
     }
+
+    /// Starts a job that runs an action once.
+    public static Builder builder(Action action) {
+        return new Builder().action(action);
+    }
+
+    /// Starts a copy.
+    public Builder toBuilder() {
+        var copy = new Builder();
+        copy.action = action;
+        copy.each = each;
+        copy.dependencies = dependencies;
+        copy.verify = verify;
+        copy.priority = priority;
+        copy.deadline = deadline;
+        copy.nonce = nonce;
+        copy.name = name;
+        copy.inputNames = inputNames;
+        return copy;
+    }
+
+    /// Sets the fields of a [JobBody] by name. Not thread-safe.
+    public static final class Builder {
+        private Action action;
+        private Optional<Cid> each = Optional.empty();
+        private Map<String, Cid> dependencies = Map.of();
+        private int verify = 1;
+        private int priority;
+        private Optional<Instant> deadline = Optional.empty();
+        private long nonce;
+        private String name = "";
+        private Map<String, String> inputNames = Map.of();
+
+        private Builder() {}
+
+        /// Replaces the action.
+        public Builder action(Action value) {
+            action = value;
+            return this;
+        }
+
+        /// By default the job has one task.
+        public Builder each(Optional<Cid> value) {
+            each = value;
+            return this;
+        }
+
+        /// By default none.
+        public Builder dependencies(Map<String, Cid> value) {
+            dependencies = value;
+            return this;
+        }
+
+        /// By default 1.
+        public Builder verify(int value) {
+            verify = value;
+            return this;
+        }
+
+        /// By default 0.
+        public Builder priority(int value) {
+            priority = value;
+            return this;
+        }
+
+        /// By default none.
+        public Builder deadline(Optional<Instant> value) {
+            deadline = value;
+            return this;
+        }
+
+        /// By default 0.
+        public Builder nonce(long value) {
+            nonce = value;
+            return this;
+        }
+
+        /// By default empty.
+        public Builder name(String value) {
+            name = value;
+            return this;
+        }
+
+        /// By default none.
+        public Builder inputNames(Map<String, String> value) {
+            inputNames = value;
+            return this;
+        }
+
+        /// @throws IllegalArgumentException if a value is out of range, or two inputs have one name
+        public JobBody build() {
+            return new JobBody(action, each, dependencies, verify, priority, deadline, nonce, name, inputNames);
+        }
+    }
 }

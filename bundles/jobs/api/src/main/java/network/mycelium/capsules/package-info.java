@@ -1,6 +1,6 @@
 /// Signed, immutable records, and the links between them.
 @Export
-@Version("1.0.0")
+@Version("1.1.0")
 package network.mycelium.capsules;
 
 import org.osgi.annotation.bundle.Export;

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.resources.NodeSelector;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Statements whose content only some members can read, such as passwords. All members store them, like any statement.
@@ -38,8 +39,7 @@ public interface SealedStatements {
                     && !member.isGuest()
                     && (member.access() == Access.FULL
                             || member.access().compareTo(least) >= 0
-                                    && (roles.isEmpty() || roles.stream().anyMatch(member.roles()::contains))
-                                    && member.labels().entrySet().containsAll(labels.entrySet()));
+                                    && NodeSelector.of(roles, labels).selects(member.roles(), member.labels()));
         }
     }
 

@@ -1,6 +1,6 @@
 /// Host resources outside the node's heap: memory, disk, CPUs and GPUs. Bundles reserve them before use.
 @Export
-@Version("1.2.0")
+@Version("1.3.0")
 package network.mycelium.node.resources;
 
 import org.osgi.annotation.bundle.Export;

@@ -1,12 +1,11 @@
 package network.mycelium.mycorrhiza.market;
 
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.node.command.Sizes;
 import network.mycelium.node.resources.Resource;
+import network.mycelium.node.resources.ResourceAmounts;
 
 /// Quantities of capacity on one node. Zero means none of that resource. Every method that returns amounts throws
 /// [IllegalArgumentException] if a quantity is negative or above its limit.
@@ -41,6 +40,17 @@ public record Amounts(long milliCpus, long memoryBytes, long diskBytes, long gpu
         return new Amounts(Checks.thousandths("number of CPUs", cpus, MAX_MILLI_CPUS), memoryMiB << 20, 0, 0, 0);
     }
 
+    /// The resources of a node, and job slots.
+    public static Amounts of(ResourceAmounts resources, long slots) {
+        return new Amounts(
+                resources.milliCpus(), resources.memoryBytes(), resources.diskBytes(), resources.gpus(), slots);
+    }
+
+    /// The quantities that a node's inventory counts.
+    public ResourceAmounts withoutSlots() {
+        return new ResourceAmounts(milliCpus, memoryBytes, diskBytes, gpus);
+    }
+
     /// A copy with this much memory.
     public Amounts withMemoryBytes(long bytes) {
         return new Amounts(milliCpus, bytes, diskBytes, gpus, slots);
@@ -73,31 +83,17 @@ public record Amounts(long milliCpus, long memoryBytes, long diskBytes, long gpu
 
     /// Whether no quantity exceeds that of `capacity`.
     public boolean fitsIn(Amounts capacity) {
-        return milliCpus <= capacity.milliCpus
-                && memoryBytes <= capacity.memoryBytes
-                && diskBytes <= capacity.diskBytes
-                && gpus <= capacity.gpus
-                && slots <= capacity.slots;
+        return withoutSlots().fitsIn(capacity.withoutSlots()) && slots <= capacity.slots;
     }
 
     /// The sum of each quantity.
     public Amounts plus(Amounts other) {
-        return new Amounts(
-                milliCpus + other.milliCpus,
-                memoryBytes + other.memoryBytes,
-                diskBytes + other.diskBytes,
-                gpus + other.gpus,
-                slots + other.slots);
+        return of(withoutSlots().plus(other.withoutSlots()), slots + other.slots);
     }
 
     /// The difference of each quantity, or zero where `other` is larger.
     public Amounts minus(Amounts other) {
-        return new Amounts(
-                Math.max(0, milliCpus - other.milliCpus),
-                Math.max(0, memoryBytes - other.memoryBytes),
-                Math.max(0, diskBytes - other.diskBytes),
-                Math.max(0, gpus - other.gpus),
-                Math.max(0, slots - other.slots));
+        return of(withoutSlots().minus(other.withoutSlots()), Math.max(0, slots - other.slots));
     }
 
     /// The smaller of each quantity.
@@ -107,13 +103,7 @@ public record Amounts(long milliCpus, long memoryBytes, long diskBytes, long gpu
 
     /// The positive quantities in the units of the node's inventory, which does not count job slots.
     public Map<Resource, Long> resources() {
-        var resources = new EnumMap<Resource, Long>(Resource.class);
-        resources.put(Resource.PROCESSORS, milliCpus);
-        resources.put(Resource.MEMORY, memoryBytes);
-        resources.put(Resource.DISK, diskBytes);
-        resources.put(Resource.GPUS, gpus);
-        resources.values().removeIf(amount -> amount == 0);
-        return Collections.unmodifiableMap(resources);
+        return withoutSlots().toMap();
     }
 
     /// The main type of these amounts: computational power if they have CPUs or GPUs, else job slots, else memory.

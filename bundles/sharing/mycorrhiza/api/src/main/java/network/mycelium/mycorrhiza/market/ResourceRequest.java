@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.resources.NodeSelector;
 
 /// The capacity that a member needs on one node, and its conditions. Start with [#of]. Every method that returns a
 /// request throws [IllegalArgumentException] for a value outside its limits. A set of members has at most 1,000.
@@ -101,201 +103,116 @@ public record ResourceRequest(
         return !distrusted.contains(provider) && (accepted.isEmpty() || accepted.contains(provider));
     }
 
+    /// The labels that an offer must have.
+    public NodeSelector selector() {
+        return NodeSelector.ofLabels(labels);
+    }
+
     /// A copy with this duration.
     public ResourceRequest withDuration(Duration value) {
-        return new ResourceRequest(
-                amounts,
-                value,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.duration = value);
     }
 
     /// A copy with this urgency.
     public ResourceRequest withUrgency(Urgency value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                value,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.urgency = value);
     }
 
     /// A copy with this latest start.
     public ResourceRequest withDeadline(Instant value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                Optional.of(value),
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.deadline = Optional.of(value));
     }
 
     /// A copy with this price limit.
     public ResourceRequest withMaxPrice(Price value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                value,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.maxPrice = value);
     }
 
     /// A copy that requires these labels.
     public ResourceRequest withLabels(Map<String, String> value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                value,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.labels = value);
     }
 
     /// A copy that accepts only these providers.
     public ResourceRequest withAccepted(Set<PeerId> value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                value,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.accepted = value);
     }
 
     /// A copy that prefers these providers.
     public ResourceRequest withPreferred(Set<PeerId> value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                value,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.preferred = value);
     }
 
     /// A copy that excludes these providers.
     public ResourceRequest withDistrusted(Set<PeerId> value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                value,
-                region,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.distrusted = value);
     }
 
     /// A copy that prefers this region.
     public ResourceRequest withRegion(String value) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                value,
-                inputBytes,
-                heldInputBytes,
-                countsWatts);
+        return with(copy -> copy.region = value);
     }
 
     /// A copy with an input of this size, of which each member stores the given bytes.
     public ResourceRequest withInput(long bytes, Map<PeerId, Long> held) {
-        return new ResourceRequest(
-                amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                bytes,
-                held,
-                countsWatts);
+        return with(copy -> {
+            copy.inputBytes = bytes;
+            copy.heldInputBytes = held;
+        });
     }
 
     /// A copy in which power draw adds to the cost, or does not.
     public ResourceRequest withCountsWatts(boolean value) {
+        return with(copy -> copy.countsWatts = value);
+    }
+
+    private ResourceRequest with(Consumer<Builder> change) {
+        var copy = new Builder(this);
+        change.accept(copy);
         return new ResourceRequest(
                 amounts,
-                duration,
-                urgency,
-                deadline,
-                maxPrice,
-                labels,
-                accepted,
-                preferred,
-                distrusted,
-                region,
-                inputBytes,
-                heldInputBytes,
-                value);
+                copy.duration,
+                copy.urgency,
+                copy.deadline,
+                copy.maxPrice,
+                copy.labels,
+                copy.accepted,
+                copy.preferred,
+                copy.distrusted,
+                copy.region,
+                copy.inputBytes,
+                copy.heldInputBytes,
+                copy.countsWatts);
+    }
+
+    /// The fields that a copy can change.
+    private static final class Builder {
+        Duration duration;
+        Urgency urgency;
+        Optional<Instant> deadline;
+        Price maxPrice;
+        Map<String, String> labels;
+        Set<PeerId> accepted;
+        Set<PeerId> preferred;
+        Set<PeerId> distrusted;
+        String region;
+        long inputBytes;
+        Map<PeerId, Long> heldInputBytes;
+        boolean countsWatts;
+
+        Builder(ResourceRequest request) {
+            duration = request.duration;
+            urgency = request.urgency;
+            deadline = request.deadline;
+            maxPrice = request.maxPrice;
+            labels = request.labels;
+            accepted = request.accepted;
+            preferred = request.preferred;
+            distrusted = request.distrusted;
+            region = request.region;
+            inputBytes = request.inputBytes;
+            heldInputBytes = request.heldInputBytes;
+            countsWatts = request.countsWatts;
+        }
     }
 }

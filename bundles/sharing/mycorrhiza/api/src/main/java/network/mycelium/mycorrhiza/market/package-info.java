@@ -1,6 +1,6 @@
 /// The market for spare capacity.
 @Export
-@Version("1.1.0")
+@Version("1.2.0")
 package network.mycelium.mycorrhiza.market;
 
 import org.osgi.annotation.bundle.Export;
