@@ -1,6 +1,5 @@
 package network.mycelium.spores.core.latent;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.gossip.SignedRecords;
 
 /// How two nodes come to the same records, in four messages: the sums of the one who begins; the other's sums,
 /// and the versions that it has where they differ; what the other lacks, and whose records are wanted; those.
@@ -79,15 +79,9 @@ public final class Exchange {
 
     /// As much of it as a message has.
     public List<UnverifiedRecord> tell(Collection<PeerId> authors, long now) {
-        List<UnverifiedRecord> told = new ArrayList<>();
-        int size = 0;
-        for (PeerId author : authors) {
-            UnverifiedRecord one = records.tell(author, now).orElse(null);
-            if (one != null && size + one.envelope().length <= MAX_GIVEN) {
-                size += one.envelope().length;
-                told.add(one);
-            }
-        }
-        return told;
+        return SignedRecords.page(
+                authors.stream().flatMap(author -> records.tell(author, now).stream()),
+                told -> told.envelope().length,
+                MAX_GIVEN);
     }
 }

@@ -1,19 +1,17 @@
 package network.mycelium.spores.core.latent;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.latent.Evidence.Kind;
-import network.mycelium.support.rate.TokenBucket;
+import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// The latent records that a node keeps. One thread at a time; times are milliseconds of a clock that never
 /// goes back, but for the one that is compared with what others say.
@@ -34,23 +32,17 @@ public final class LatentRecords {
     /// More updates than an honest member makes in [#TTL], because this node may have been paused that long.
     private static final int BURST = 100;
 
-    private static final class Kept {
-        private SignedRecord said;
-        private long until;
-        /// Limits how often its author may change it.
-        private final TokenBucket changes;
-
-        Kept(long now) {
-            this.changes = new TokenBucket(CHANGES_PER_SECOND, BURST, TimeUnit.MILLISECONDS, now);
-        }
-    }
-
     private record Forger(int times, long since) {}
 
     private final int max;
     private final Envelopes envelopes;
     private final Predicate<PeerId> members;
-    private final TreeMap<PeerId, Kept> kept = new TreeMap<>();
+    /// A member's first record is not one of the updates.
+    private final SignedRecords<PeerId, PeerId, SignedRecord> kept =
+            new SignedRecords<PeerId, PeerId, SignedRecord>().limitRate(CHANGES_PER_SECOND, 1 + BURST);
+    /// When each member's record expires.
+    private final Map<PeerId, Long> until = new HashMap<>();
+
     private final Map<PeerId, Forger> forgers = new HashMap<>();
 
     /// @param max how many records are kept at most
@@ -65,8 +57,8 @@ public final class LatentRecords {
     /// @param clock this node's, in milliseconds since 1970
     public Outcome offer(UnverifiedRecord told, PeerId from, long now, long clock) {
         PeerId author = told.author();
-        Kept before = kept.get(author);
-        boolean same = before != null && Arrays.equals(before.said.envelope(), told.envelope());
+        SignedRecord before = kept.get(author).orElse(null);
+        boolean same = before != null && Arrays.equals(before.envelope(), told.envelope());
         if (same || !members.test(author) || isForger(from, now) || !hasRoom(author)) {
             return new Outcome.Nothing();
         }
@@ -98,29 +90,32 @@ public final class LatentRecords {
         return merged(signed, before, now, clock, Math.clamp(told.life() * SECOND, 0, TTL));
     }
 
-    private Outcome merged(SignedRecord told, Kept before, long now, long clock, long life) {
-        if (before == null) {
-            if (life == 0) {
-                return new Outcome.Nothing();
-            }
-            var fresh = new Kept(now);
-            fresh.said = told;
-            fresh.until = now + life;
-            kept.put(told.author(), fresh);
-            if (kept.size() > max) {
-                kept.pollLastEntry();
-            }
-            return new Outcome.News(told);
+    private Outcome merged(SignedRecord told, SignedRecord old, long now, long clock, long life) {
+        if (old == null && life == 0) {
+            return new Outcome.Nothing();
         }
-        SignedRecord old = before.said;
-        if (told.outranks(old)) {
-            if (!before.changes.tryTake(now)) {
-                return tampered(Kind.PATTERN, told.author(), "it exceeds the update rate limit", old, told);
-            }
-            before.said = told;
-            before.until = Math.max(before.until, now + life);
+        Verdict verdict = kept.admit(told, SignedRecords.UNLIMITED, now);
+        if (verdict == Verdict.TOO_FREQUENT) {
+            return old == null
+                    ? new Outcome.Nothing()
+                    : tampered(Kind.PATTERN, told.author(), "it exceeds the update rate limit", old, told);
         }
-        return compared(old, told, clock);
+        if (verdict == Verdict.NEW) {
+            kept.put(told);
+            until.merge(told.author(), now + life, Math::max);
+        }
+        if (kept.keys().size() > max) {
+            remove(kept.keys().last()::equals);
+        }
+        return old == null ? new Outcome.News(told) : compared(old, told, clock);
+    }
+
+    private List<PeerId> remove(Predicate<PeerId> authors) {
+        List<PeerId> removed = kept.removeIf(one -> authors.test(one.author())).stream()
+                .map(SignedRecord::author)
+                .toList();
+        removed.forEach(until::remove);
+        return removed;
     }
 
     /// Two records of one member, both genuine: the higher one counts whatever this finds.
@@ -178,22 +173,22 @@ public final class LatentRecords {
     }
 
     private boolean hasRoom(PeerId author) {
-        return kept.size() < max || kept.containsKey(author) || author.compareTo(kept.lastKey()) < 0;
+        return kept.keys().size() < max || author.compareTo(kept.keys().last()) <= 0;
     }
 
     public Optional<SignedRecord> get(PeerId author) {
-        return Optional.ofNullable(kept.get(author)).map(one -> one.said);
+        return kept.get(author);
     }
 
     /// In the order of the peer ids.
     public List<SignedRecord> all() {
-        return kept.values().stream().map(one -> one.said).toList();
+        return kept.stream().toList();
     }
 
     /// As it is told to others; empty if there is none.
     public Optional<UnverifiedRecord> tell(PeerId author, long now) {
-        return Optional.ofNullable(kept.get(author))
-                .map(one -> new UnverifiedRecord(author, one.said.envelope(), (int) ((one.until - now) / SECOND)))
+        return kept.get(author)
+                .map(one -> new UnverifiedRecord(author, one.envelope(), (int) ((until.get(author) - now) / SECOND)))
                 .filter(told -> told.life() > 0);
     }
 
@@ -201,19 +196,7 @@ public final class LatentRecords {
     ///
     /// @return whose records ended
     public List<PeerId> refresh(Collection<PeerId> living, long now) {
-        for (PeerId peer : living) {
-            Kept one = kept.get(peer);
-            if (one != null) {
-                one.until = now + TTL;
-            }
-        }
-        List<PeerId> ended = new ArrayList<>();
-        kept.forEach((author, one) -> {
-            if (now >= one.until || !members.test(author)) {
-                ended.add(author);
-            }
-        });
-        ended.forEach(kept::remove);
-        return ended;
+        living.forEach(peer -> until.replace(peer, now + TTL));
+        return remove(author -> now >= until.get(author) || !members.test(author));
     }
 }

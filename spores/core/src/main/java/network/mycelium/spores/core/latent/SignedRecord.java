@@ -3,12 +3,14 @@ package network.mycelium.spores.core.latent;
 import java.util.Arrays;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.gossip.SignedRecords;
 
 /// A record whose author was checked.
 ///
 /// @param envelope the bytes that were signed, with the signature
 /// @param version names exactly these bytes, among those of one author
-public record SignedRecord(PeerId author, byte[] envelope, long version, LatentRecord record) {
+public record SignedRecord(PeerId author, byte[] envelope, long version, LatentRecord record)
+        implements SignedRecords.Entry<PeerId, PeerId, SignedRecord> {
     /// What the signature is for.
     static final String DOMAIN = "mycelium-latent";
 
@@ -28,9 +30,20 @@ public record SignedRecord(PeerId author, byte[] envelope, long version, LatentR
         return new UnverifiedRecord(author, envelope, (int) (LatentRecords.TTL / LatentRecords.SECOND));
     }
 
-    /// Of one member: the higher number; of one number the lower bytes, on all nodes alike.
-    boolean outranks(SignedRecord other) {
+    @Override
+    public PeerId key() {
+        return author;
+    }
+
+    /// The higher number counts; of one number the lower bytes, on all nodes alike.
+    @Override
+    public boolean covers(SignedRecord other) {
         int order = Long.compare(record.number(), other.record.number());
-        return order != 0 ? order > 0 : Arrays.compareUnsigned(envelope, other.envelope) < 0;
+        return order != 0 ? order > 0 : Arrays.compareUnsigned(envelope, other.envelope) <= 0;
+    }
+
+    @Override
+    public long size() {
+        return envelope.length;
     }
 }
