@@ -3,19 +3,18 @@ package network.mycelium.mycorrhiza.core.card;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.graph.MeshGraph;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
 import network.mycelium.mycorrhiza.mesh.NodeCard.Link;
-import network.mycelium.support.rate.TokenBuckets;
+import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// The newest card of each member. Times are milliseconds.
 final class CardStore {
@@ -24,15 +23,16 @@ final class CardStore {
     static final long RETENTION = 300_000;
 
     private final PeerId self;
-    private final Map<PeerId, SignedCard> cards = new LinkedHashMap<>();
+    /// A member that changes its card too often is not forwarded. A later sync brings its newest card.
+    private final SignedRecords<PeerId, PeerId, SignedCard> cards = new SignedRecords<PeerId, PeerId, SignedCard>()
+            .limitBytes(MAX_BYTES)
+            .limitRate(1, 30);
+
     private final Map<PeerId, Long> absentSince = new HashMap<>();
     /// Members that refused the protocol since their card arrived: they stopped without withdrawing it.
     private final Set<PeerId> stale = new HashSet<>();
-    /// A member that changes its card too often is not forwarded. A later sync brings its newest card.
-    private final TokenBuckets<PeerId> changes = new TokenBuckets<>(1, 30, TimeUnit.MILLISECONDS, 10_000);
 
     private Set<PeerId> alive = Set.of();
-    private long bytes;
 
     CardStore(PeerId self) {
         this.self = self;
@@ -48,28 +48,23 @@ final class CardStore {
 
     /// The stored version, or 0.
     long version(PeerId author) {
-        return cards.containsKey(author) ? cards.get(author).version() : 0;
+        return cards.get(author).map(SignedCard::version).orElse(0L);
     }
 
     /// @return whether the card is new, and within the limits
     boolean put(SignedCard card, long now) {
-        PeerId author = card.author();
-        long total = bytes
-                + card.size()
-                - (cards.containsKey(author) ? cards.get(author).size() : 0);
-        if (card.version() <= version(author)
-                || (!author.equals(self)
-                        && (total > MAX_BYTES || !changes.of(author, now).tryTake(now)))) {
-            return false;
+        boolean isTaken = card.author().equals(self)
+                ? cards.isNew(card)
+                : cards.admit(card, SignedRecords.UNLIMITED, now) == Verdict.NEW;
+        if (isTaken) {
+            cards.put(card);
+            stale.remove(card.author());
         }
-        bytes = total;
-        cards.put(author, card);
-        stale.remove(author);
-        return true;
+        return isTaken;
     }
 
     void markStale(PeerId author, boolean isStale) {
-        if (isStale && cards.containsKey(author)) {
+        if (isStale && cards.keys().contains(author)) {
             stale.add(author);
         } else {
             stale.remove(author);
@@ -78,7 +73,7 @@ final class CardStore {
 
     /// The card of a member that is on the map.
     Optional<NodeCard> card(PeerId author) {
-        return Optional.ofNullable(cards.get(author))
+        return cards.get(author)
                 .filter(_ -> isAlive(author) && !stale.contains(author))
                 .flatMap(SignedCard::card);
     }
@@ -86,7 +81,7 @@ final class CardStore {
     /// The map. A neighbour confirmed its link to this node directly, so that link counts before its card lists it.
     MeshGraph graph(NodeCard own) {
         Map<PeerId, NodeCard> all = new HashMap<>();
-        cards.keySet().forEach(author -> card(author).ifPresent(card -> all.put(author, card)));
+        cards.keys().forEach(author -> card(author).ifPresent(card -> all.put(author, card)));
         all.put(self, own);
         own.links().forEach(link -> all.computeIfPresent(link.peer(), (_, card) -> withLinkBack(card, link)));
         return MeshGraph.of(all.values());
@@ -104,11 +99,11 @@ final class CardStore {
     }
 
     SignedCard own() {
-        return cards.get(self);
+        return cards.get(self).orElseThrow();
     }
 
     private Stream<SignedCard> shared() {
-        return cards.values().stream().filter(card -> isAlive(card.author()));
+        return cards.stream().filter(card -> isAlive(card.author()));
     }
 
     long digest() {
@@ -121,25 +116,15 @@ final class CardStore {
 
     /// One page of the cards that a peer lacks.
     List<SignedCard> missing(Set<Long> known) {
-        List<SignedCard> page = new ArrayList<>();
-        int size = 0;
-        for (SignedCard card : shared().toList()) {
-            if (!known.contains(card.fingerprint()) && size + card.size() <= CardCodec.PAGE) {
-                size += card.size();
-                page.add(card);
-            }
-        }
-        return page;
+        return SignedRecords.page(
+                shared().filter(card -> !known.contains(card.fingerprint())), SignedCard::size, CardCodec.PAGE);
     }
 
     void prune(long now) {
         absentSince.keySet().removeIf(this::isAlive);
-        for (PeerId author : List.copyOf(cards.keySet())) {
-            if (!isAlive(author) && now - absentSince.computeIfAbsent(author, _ -> now) >= RETENTION) {
-                bytes -= cards.remove(author).size();
-                absentSince.remove(author);
-                stale.remove(author);
-            }
-        }
+        cards.removeIf(card ->
+                !isAlive(card.author()) && now - absentSince.computeIfAbsent(card.author(), _ -> now) >= RETENTION);
+        absentSince.keySet().retainAll(cards.keys());
+        stale.retainAll(cards.keys());
     }
 }

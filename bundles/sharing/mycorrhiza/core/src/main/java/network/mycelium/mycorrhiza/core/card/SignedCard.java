@@ -4,14 +4,27 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
+import network.mycelium.support.gossip.SignedRecords;
 
 /// A card whose signature was checked.
 ///
 /// @param card empty if the author withdrew its card
 /// @param fingerprint a hash of the author and the version
-public record SignedCard(PeerId author, long version, Optional<NodeCard> card, ByteString envelope, long fingerprint) {
+public record SignedCard(PeerId author, long version, Optional<NodeCard> card, ByteString envelope, long fingerprint)
+        implements SignedRecords.Entry<PeerId, PeerId, SignedCard> {
+    @Override
+    public PeerId key() {
+        return author;
+    }
+
+    @Override
+    public boolean covers(SignedCard other) {
+        return version >= other.version;
+    }
+
     /// About the bytes that it takes in a message.
-    public int size() {
-        return envelope.size() + 64;
+    @Override
+    public long size() {
+        return envelope.size() + 64L;
     }
 }
