@@ -31,6 +31,7 @@ import network.mycelium.ipfs.replication.wire.PageCodec;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// A network of the real cores of replication: pages, their codec, the ledger, stewards and placement. The block
 /// stores are sets, a tick is one step, and each node syncs with one random peer in it. Node 0 is the operator.
@@ -166,7 +167,7 @@ final class SimulatedPins implements Roster {
 
         private void take(PeerId owner, byte[] bytes) {
             Page page = PageCodec.decode(bytes);
-            if (pages.take(owner, page, bytes, bytes, Long.MAX_VALUE) == Pages.Taken.NEWS) {
+            if (pages.take(owner, page, bytes, bytes, Long.MAX_VALUE) == Verdict.NEW) {
                 log.computeIfAbsent(owner, any -> new HashMap<>()).put(page.number(), bytes);
                 if (owner.equals(id)) {
                     own.recover(page);

@@ -1,6 +1,6 @@
 package network.mycelium.ipfs.replication.list;
 
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,75 +8,102 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// The newest pages of all members, and what follows from them. In whatever order pages come, the same set of them
 /// gives the same list. One thread at a time.
 public final class Pages {
-    /// What became of a page.
-    public enum Taken {
-        NEWS,
-        /// It, or a newer one, is there.
-        KNOWN,
-        /// Its owner tells too much. The version is remembered, so that it is not asked for again.
-        REFUSED
+    private record Key(PeerId owner, int number) implements Comparable<Key> {
+        private static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::owner).thenComparingInt(Key::number);
+
+        @Override
+        public int compareTo(Key other) {
+            return ORDER.compare(this, other);
+        }
     }
 
-    /// @param page null if it was refused
-    /// @param envelope as it was signed; empty if it was refused
-    private record Kept(Version version, Page page, byte[] envelope) {}
+    /// @param page null if it exceeded the budget; its version is remembered, so that it is not requested again
+    /// @param envelope as it was signed; empty if there is no page
+    private record Kept(Key key, Version version, Page page, byte[] envelope)
+            implements SignedRecords.Entry<PeerId, Key, Kept> {
+        Kept(PeerId owner, Page page, byte[] bytes, byte[] envelope) {
+            this(new Key(owner, page.number()), Version.of(page, bytes), page, envelope);
+        }
 
-    private final Map<PeerId, TreeMap<Integer, Kept>> owners = new HashMap<>();
+        @Override
+        public PeerId author() {
+            return key.owner;
+        }
+
+        @Override
+        public boolean covers(Kept other) {
+            return !other.version.isAfter(version);
+        }
+
+        @Override
+        public long size() {
+            return envelope.length;
+        }
+    }
+
+    /// New pages of each member: 20 a second, and twice its whole list at once.
+    private final SignedRecords<PeerId, Key, Kept> records =
+            new SignedRecords<PeerId, Key, Kept>().limitRate(20, 2 * (Page.SPACE + 1));
+
     private final Map<Cid, Root> roots = new HashMap<>();
     private Set<Unpin> honoured = Set.of();
 
     /// @param bytes the page as it was signed
     /// @param envelope around it
     /// @param budget how many bytes the envelopes of this owner may have together
-    public Taken take(PeerId owner, Page page, byte[] bytes, byte[] envelope, long budget) {
-        Map<Integer, Kept> pages = owners.computeIfAbsent(owner, peer -> new TreeMap<>());
-        Kept before = pages.get(page.number());
-        Version version = Version.of(page, bytes);
-        if (before != null && !version.isAfter(before.version)) {
-            return Taken.KNOWN;
-        }
-        long others = pages.entrySet().stream()
-                .filter(entry -> entry.getKey() != page.number())
-                .mapToLong(entry -> entry.getValue().envelope.length)
-                .sum();
-        if (before != null) {
-            undo(owner, before);
-        }
-        if (others + envelope.length > budget) {
-            pages.put(page.number(), new Kept(version, null, new byte[0]));
-            return Taken.REFUSED;
-        }
-        pages.put(page.number(), new Kept(version, page, envelope));
-        page.wanted().forEach((root, wanted) -> change(root, listed(root).wanted(owner, wanted)));
-        page.held().forEach((root, held) -> change(root, listed(root).held(owner, held)));
-        return Taken.NEWS;
+    public Verdict take(PeerId owner, Page page, byte[] bytes, byte[] envelope, long budget) {
+        var kept = new Kept(owner, page, bytes, envelope);
+        return apply(kept, records.check(kept, budget));
     }
 
-    private void undo(PeerId owner, Kept before) {
-        if (before.page != null) {
-            before.page
+    /// Like [#take], within the owner's rate limit.
+    ///
+    /// @param now in milliseconds of a monotonic clock
+    public Verdict receive(PeerId owner, Page page, byte[] bytes, byte[] envelope, long budget, long now) {
+        var kept = new Kept(owner, page, bytes, envelope);
+        return apply(kept, records.admit(kept, budget, now));
+    }
+
+    private Verdict apply(Kept kept, Verdict verdict) {
+        if (verdict == Verdict.NEW) {
+            replace(kept);
+            kept.page
                     .wanted()
-                    .keySet()
-                    .forEach(root -> change(root, listed(root).wanted(owner, null)));
-            before.page
-                    .held()
-                    .keySet()
-                    .forEach(root -> change(root, listed(root).held(owner, null)));
+                    .forEach((root, wanted) -> change(root, listed(root).wanted(kept.author(), wanted)));
+            kept.page.held().forEach((root, held) -> change(root, listed(root).held(kept.author(), held)));
+        } else if (verdict == Verdict.TOO_LARGE) {
+            replace(new Kept(kept.key, kept.version, null, new byte[0]));
+        }
+        return verdict;
+    }
+
+    private void replace(Kept kept) {
+        records.get(kept.key).ifPresent(this::undo);
+        records.put(kept);
+    }
+
+    private void undo(Kept old) {
+        if (old.page != null) {
+            old.page.wanted().keySet().forEach(root -> change(root, listed(root).wanted(old.author(), null)));
+            old.page.held().keySet().forEach(root -> change(root, listed(root).held(old.author(), null)));
         }
     }
 
     /// Forgets all that some owners told.
     public void forget(Predicate<PeerId> who) {
-        for (PeerId owner : owners.keySet().stream().filter(who).toList()) {
-            owners.remove(owner).values().forEach(page -> undo(owner, page));
-        }
+        records.removeIf(kept -> who.test(kept.author())).forEach(this::undo);
     }
 
     private void change(Cid cid, Root root) {
@@ -135,25 +162,22 @@ public final class Pages {
     /// The tombstones by their signers, whether or not these may issue them.
     Map<PeerId, List<Unpin>> unpins() {
         Map<PeerId, List<Unpin>> all = new HashMap<>();
-        owners.keySet().forEach(owner -> page(owner, Page.SPACE).ifPresent(page -> all.put(owner, page.unpins())));
+        records.authors().forEach(owner -> page(owner, Page.SPACE).ifPresent(page -> all.put(owner, page.unpins())));
         return all;
     }
 
     Set<PeerId> owners() {
-        return Set.copyOf(owners.keySet());
+        return Set.copyOf(records.authors());
     }
 
     /// The page in which an owner would tell of a root, if one is known.
     public Optional<Page> page(PeerId owner, int number) {
-        return Optional.ofNullable(owners.get(owner))
-                .map(pages -> pages.get(number))
-                .map(Kept::page);
+        return records.get(new Key(owner, number)).map(Kept::page);
     }
 
     /// A page as its owner signed it, if it is known.
     public Optional<byte[]> envelope(PeerId owner, int number) {
-        return Optional.ofNullable(owners.get(owner))
-                .map(pages -> pages.get(number))
+        return records.get(new Key(owner, number))
                 .filter(kept -> kept.page != null)
                 .map(Kept::envelope);
     }
@@ -161,7 +185,7 @@ public final class Pages {
     /// What nodes have for replicas, by their own words.
     public Map<PeerId, Space> spaces() {
         Map<PeerId, Space> all = new HashMap<>();
-        owners.keySet()
+        records.authors()
                 .forEach(owner ->
                         page(owner, Page.SPACE).flatMap(Page::space).ifPresent(space -> all.put(owner, space)));
         return all;
@@ -169,51 +193,41 @@ public final class Pages {
 
     /// A sum over the pages of each owner: who has the same sums has the same pages.
     public Map<PeerId, Long> sums() {
-        Map<PeerId, Long> sums = new HashMap<>();
-        owners.forEach((owner, pages) -> sums.put(
-                owner,
-                pages.values().stream().mapToLong(kept -> kept.version.hash()).sum()));
-        return sums;
+        return records.stream().collect(Collectors.toMap(Kept::author, kept -> kept.version.hash(), Long::sum));
+    }
+
+    private Stream<Kept> of(PeerId owner) {
+        return records.keys().subSet(new Key(owner, 0), true, new Key(owner, Page.SPACE), true).stream()
+                .flatMap(key -> records.get(key).stream());
     }
 
     /// Which pages of an owner are here, or were refused.
     public Map<Integer, Version> versions(PeerId owner) {
         Map<Integer, Version> versions = new TreeMap<>();
-        owners.getOrDefault(owner, new TreeMap<>()).forEach((number, kept) -> versions.put(number, kept.version));
+        of(owner).forEach(kept -> versions.put(kept.key.number, kept.version));
         return versions;
     }
 
     /// Pages that somebody lacks: newer ones, and others of the same sequence, of which their owner wants to know.
     ///
     /// @param has the peer's page versions, by owner
-    /// @param bytes how much may be given at once; at least one page is
+    /// @param bytes how much may be given at once
     public List<byte[]> newer(Map<PeerId, Map<Integer, Version>> has, int bytes) {
-        List<byte[]> given = new ArrayList<>();
-        long size = 0;
-        for (Map.Entry<PeerId, Map<Integer, Version>> one : has.entrySet()) {
-            for (Map.Entry<Integer, Kept> page :
-                    owners.getOrDefault(one.getKey(), new TreeMap<>()).entrySet()) {
-                Kept kept = page.getValue();
-                Version theirs = one.getValue().get(page.getKey());
-                boolean wanted = theirs == null
-                        || kept.version.sequence() > theirs.sequence()
-                        || kept.version.sequence() == theirs.sequence() && kept.version.hash() != theirs.hash();
-                if (kept.page != null && wanted) {
-                    size += kept.envelope.length;
-                    if (size > bytes && !given.isEmpty()) {
-                        return given;
-                    }
-                    given.add(kept.envelope);
-                }
-            }
-        }
-        return given;
+        Stream<byte[]> lacking = has.keySet().stream()
+                .flatMap(this::of)
+                .filter(kept -> kept.page != null
+                        && isLacking(kept.version, has.get(kept.author()).get(kept.key.number)))
+                .map(Kept::envelope);
+        return SignedRecords.page(lacking, envelope -> envelope.length, bytes);
+    }
+
+    private static boolean isLacking(Version mine, Version theirs) {
+        return theirs == null || (mine.sequence() >= theirs.sequence() && !mine.equals(theirs));
     }
 
     /// All envelopes, as they are to be kept over a restart.
     public List<byte[]> envelopes() {
-        return owners.values().stream()
-                .flatMap(pages -> pages.values().stream())
+        return records.stream()
                 .filter(kept -> kept.page != null)
                 .map(Kept::envelope)
                 .toList();

@@ -23,7 +23,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
-import network.mycelium.support.rate.TokenBuckets;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// The pages of all members on this node: what it tells itself, and what it heard. Its own are on the disk before
 /// anybody is told of them. Thread-safe; calls may block on the disk.
@@ -37,9 +37,6 @@ public final class SharedList {
     private final Envelopes envelopes;
     private final Log log;
     private final ToLongFunction<PeerId> budget;
-    /// New pages of each member: 20 a second, and twice its whole list at once. A later sync brings what is dropped.
-    private final TokenBuckets<PeerId> allowances =
-            new TokenBuckets<>(20, 2.0 * (Page.SPACE + 1), TimeUnit.NANOSECONDS, Integer.MAX_VALUE);
     /// Guarded by this.
     private final Pages pages = new Pages();
 
@@ -58,7 +55,7 @@ public final class SharedList {
         for (long next = log.first(); next < log.next(); ) {
             try {
                 List<byte[]> records = log.read(next, BATCH);
-                records.forEach(record -> add(record, Long.MAX_VALUE));
+                records.forEach(record -> add(record, true));
                 next += records.size();
             } catch (DamagedException e) {
                 LOG.log(Level.WARNING, "A page about replicas is damaged; other members have it: {0}", e.getMessage());
@@ -145,7 +142,7 @@ public final class SharedList {
     public synchronized List<byte[]> take(Collection<byte[]> received) {
         List<byte[]> news = new ArrayList<>();
         for (byte[] envelope : received) {
-            if (add(envelope, 0)) {
+            if (add(envelope, false)) {
                 news.add(envelope);
                 unwritten.add(envelope);
             }
@@ -156,8 +153,8 @@ public final class SharedList {
         return news;
     }
 
-    /// @param most the budget, or 0 for that of its owner
-    private boolean add(byte[] envelope, long most) {
+    /// @param isStored whether it is from this node's disk, so that it has passed the limits before
+    private boolean add(byte[] envelope, boolean isStored) {
         if (envelope.length > PageCodec.MAX + 512) {
             throw new IllegalArgumentException("An envelope of %d bytes is no page".formatted(envelope.length));
         }
@@ -170,12 +167,14 @@ public final class SharedList {
             if (mine == null || !mine.equals(Version.of(page, opened.payload()))) {
                 own.recover(page);
             }
-        } else if (most == 0 && !allowances.of(owner, System.nanoTime()).tryTake(System.nanoTime())) {
-            return false;
         }
-        long allowed = isOwn ? Long.MAX_VALUE : most == 0 ? budget.applyAsLong(owner) : most;
+        if (isOwn || isStored) {
+            return pages.take(owner, page, opened.payload(), envelope, Long.MAX_VALUE) == Verdict.NEW;
+        }
+        long allowed = budget.applyAsLong(owner);
+        long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
         // Of strangers nothing at all is remembered: anybody can make a million of them.
-        return allowed > 0 && pages.take(owner, page, opened.payload(), envelope, allowed) == Pages.Taken.NEWS;
+        return allowed > 0 && pages.receive(owner, page, opened.payload(), envelope, allowed, now) == Verdict.NEW;
     }
 
     /// Records may come in any order: when they are read again, the newest of each page counts.

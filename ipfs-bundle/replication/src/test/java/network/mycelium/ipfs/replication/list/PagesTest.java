@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import network.mycelium.ipfs.core.Block;
 import network.mycelium.ipfs.replication.placement.StorageClass;
@@ -15,6 +17,7 @@ import network.mycelium.ipfs.replication.wire.PageCodec;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
@@ -28,11 +31,11 @@ class PagesTest {
     }
 
     private record Told(PeerId owner, Page page) {
-        Pages.Taken to(Pages pages) {
+        Verdict to(Pages pages) {
             return to(pages, BUDGET);
         }
 
-        Pages.Taken to(Pages pages, long budget) {
+        Verdict to(Pages pages, long budget) {
             byte[] bytes = PageCodec.encode(page);
             return pages.take(owner, page, bytes, bytes, budget);
         }
@@ -80,10 +83,10 @@ class PagesTest {
         assertThat(own.forget(root(1))).isTrue();
         Told later = new Told(peer(1), own.changed().getFirst());
         var pages = new Pages();
-        assertThat(old.to(pages)).isEqualTo(Pages.Taken.NEWS);
+        assertThat(old.to(pages)).isEqualTo(Verdict.NEW);
         assertThat(pages.root(root(1)).wanted()).containsOnlyKeys(peer(1));
-        assertThat(later.to(pages)).isEqualTo(Pages.Taken.NEWS);
-        assertThat(old.to(pages)).isEqualTo(Pages.Taken.KNOWN);
+        assertThat(later.to(pages)).isEqualTo(Verdict.NEW);
+        assertThat(old.to(pages)).isEqualTo(Verdict.KNOWN);
         assertThat(pages.roots()).isEmpty();
     }
 
@@ -108,7 +111,7 @@ class PagesTest {
             after.recover(page);
         });
         after.changed()
-                .forEach(page -> assertThat(new Told(peer(1), page).to(pages)).isEqualTo(Pages.Taken.NEWS));
+                .forEach(page -> assertThat(new Told(peer(1), page).to(pages)).isEqualTo(Verdict.NEW));
 
         assertThat(pages.root(root(500)).wanted()).isNotEmpty();
         assertThat(pages.root(root(7)).wanted()).isEmpty();
@@ -116,6 +119,19 @@ class PagesTest {
         assertThat(pages.root(root(1)).held()).as("it knows best what it has").isEmpty();
         assertThat(pages.roots().size()).isEqualTo(199);
         assertThat(after.changed()).isEmpty();
+    }
+
+    @Test
+    void new_pages_count_against_their_owners_rate_limit_and_replays_do_not() {
+        var pages = new Pages();
+        IntFunction<Verdict> receive = sequence -> {
+            var page = new Page(0, sequence, Map.of(), Map.of(), Optional.empty());
+            byte[] bytes = PageCodec.encode(page);
+            return pages.receive(peer(1), page, bytes, bytes, BUDGET, 0);
+        };
+        IntStream.range(0, 1000).forEach(_ -> receive.apply(1));
+        assertThat(IntStream.rangeClosed(2, 130).mapToObj(receive)).containsOnly(Verdict.NEW);
+        assertThat(receive.apply(131)).isEqualTo(Verdict.TOO_FREQUENT);
     }
 
     @Test
@@ -142,12 +158,12 @@ class PagesTest {
         IntStream.range(0, 300).forEach(i -> own.want(root(i), WANTED));
         var one = new Pages();
         var other = new Pages();
-        List<Pages.Taken> taken = new ArrayList<>();
+        List<Verdict> taken = new ArrayList<>();
         for (Page page : own.changed()) {
             new Told(peer(1), page).to(one);
             taken.add(new Told(peer(1), page).to(other, 2000));
         }
-        assertThat(taken).contains(Pages.Taken.NEWS, Pages.Taken.REFUSED);
+        assertThat(taken).contains(Verdict.NEW, Verdict.TOO_LARGE);
         assertThat(other.envelopes().stream().mapToInt(e -> e.length).sum()).isLessThanOrEqualTo(2000);
         assertThat(one.newer(Map.of(peer(1), other.versions(peer(1))), 1000)).isEmpty();
         assertThat(other.sums()).isEqualTo(one.sums());
