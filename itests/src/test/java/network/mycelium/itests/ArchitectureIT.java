@@ -2,6 +2,9 @@ package network.mycelium.itests;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.summingLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import aQute.bnd.header.Parameters;
@@ -197,6 +200,25 @@ class ArchitectureIT {
                         JavaClass.Predicates.resideInAPackage("network.mycelium.component.state"),
                         JavaClass.Predicates.resideInAPackage("network.mycelium.component"))
                 .check(CLASSES);
+    }
+
+    @Test
+    void no_module_has_more_than_20000_lines() throws IOException {
+        assertThat(ProductSource.all().stream()
+                        .collect(groupingBy(
+                                ProductSource::module,
+                                summingLong(source -> source.text().lines().count()))))
+                .allSatisfy((module, lines) -> assertThat(lines).as(module).isLessThanOrEqualTo(20_000));
+    }
+
+    /// The classes of an api cannot move.
+    @Test
+    void no_private_package_has_more_than_25_classes() throws IOException {
+        assertThat(ProductSource.all().stream()
+                        .filter(source -> !source.module().endsWith("/api"))
+                        .collect(groupingBy(source -> source.file().getParent(), counting())))
+                .allSatisfy((directory, classes) ->
+                        assertThat(classes).as("%s", directory).isLessThanOrEqualTo(25));
     }
 
     /// A bundle embeds every package that it refers to, so users of the documents must not get the store or SWIM.

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import network.mycelium.component.provider.framework.Verdict;
-import network.mycelium.component.provider.framework.Verdict.Kind;
+import network.mycelium.component.provider.readiness.Verdict;
+import network.mycelium.component.provider.readiness.Verdict.Kind;
 
 /// Tracks the downloads of bundles that loaded components lack, to tell a slow download from a failed one. Thread-safe.
 final class BundleDownloads {

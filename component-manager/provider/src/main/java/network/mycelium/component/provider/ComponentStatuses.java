@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 import network.mycelium.component.ComponentProgress;
 import network.mycelium.component.ComponentStatus;
 import network.mycelium.component.ComponentStatus.State;
-import network.mycelium.component.provider.framework.Verdict;
+import network.mycelium.component.provider.readiness.Verdict;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.component.provider.state.NodeSet.Rejected;

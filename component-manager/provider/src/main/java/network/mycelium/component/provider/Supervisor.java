@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.mycelium.component.ComponentEvent.Type;
 import network.mycelium.component.ComponentException;
-import network.mycelium.component.provider.framework.Verdict;
+import network.mycelium.component.provider.readiness.Verdict;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.rate.Backoff;

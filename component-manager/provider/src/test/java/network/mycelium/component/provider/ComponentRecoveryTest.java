@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import network.mycelium.component.Change.Kind;
 import network.mycelium.component.ComponentEvent;
-import network.mycelium.component.provider.framework.Verdict;
+import network.mycelium.component.provider.readiness.Verdict;
 import network.mycelium.repository.RepositoryException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

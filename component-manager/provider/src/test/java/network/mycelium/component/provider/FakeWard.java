@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.component.ComponentEvent;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.provider.event.Events;
-import network.mycelium.component.provider.framework.Verdict;
+import network.mycelium.component.provider.readiness.Verdict;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;
 
 /// Components that are as the test says.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import network.mycelium.component.ComponentEvent;
 import network.mycelium.component.Lease;
-import network.mycelium.component.provider.framework.Verdict;
+import network.mycelium.component.provider.readiness.Verdict;
 import network.mycelium.component.provider.state.Journal;
 import network.mycelium.component.provider.state.NodeSet;
 import network.mycelium.component.provider.state.NodeSet.ComponentRecord;

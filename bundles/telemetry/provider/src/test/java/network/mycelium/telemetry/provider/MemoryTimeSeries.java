@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import network.mycelium.telemetry.core.promql.QueryEngine;
-import network.mycelium.telemetry.core.promql.QueryLimits;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.core.series.LabelFilter;
 import network.mycelium.telemetry.core.series.SeriesSource;
 import network.mycelium.telemetry.series.AppendResult;

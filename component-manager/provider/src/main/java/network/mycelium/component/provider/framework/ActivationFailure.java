@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 /// Why a DS component was not activated, or an extender failed.
 ///
 /// @param trace the stack trace, which is all that SCR keeps of the exception (OSGi Compendium 112.15.2)
-record ActivationFailure(String trace) {
+public record ActivationFailure(String trace) {
     private static final String CAUSED_BY = "Caused by: ";
     private static final Pattern MISSING_CLASS = Pattern.compile(
             "java\\.lang\\.(?:NoClassDefFoundError|ClassNotFoundException): (?:\\[*L(?=\\S+;))?([\\w$./]+)");
 
     /// The exception and all its causes on one line, without a frame.
-    String summary() {
+    public String summary() {
         // No frame has a line break.
         return summary("\n");
     }
@@ -50,7 +50,7 @@ record ActivationFailure(String trace) {
     }
 
     /// The class that could not be loaded, if that is the reason.
-    Optional<String> missingClass() {
+    public Optional<String> missingClass() {
         Matcher matcher = MISSING_CLASS.matcher(trace);
         return matcher.find() ? Optional.of(matcher.group(1).replace('/', '.')) : Optional.empty();
     }

@@ -20,19 +20,19 @@ import org.osgi.framework.wiring.BundleWiring;
 import org.osgi.resource.Namespace;
 
 /// What the manifest and the wiring of a bundle say about the parts that it needs in order to work.
-record BundleTraits(Bundle bundle) {
+public record BundleTraits(Bundle bundle) {
     private static final String SERVICE = "osgi.service";
     private static final String PACKAGE = PackageNamespace.PACKAGE_NAMESPACE;
 
     /// Whether it was not written for Mycelium. Only a bundle that declares `mycelium.component` is bound by our
     /// conventions.
-    boolean isForeign() {
+    public boolean isForeign() {
         return capabilities("mycelium.component").isEmpty();
     }
 
     /// Whether some Karaf features list it, and all with `start="false"`.
     boolean isListedAsStopped(List<BundleRevision> installed) {
-        String id = bundle.getSymbolicName() + " " + bundle.getVersion();
+        String id = id(bundle);
         List<FeatureManifest.Member> listings = installed.stream()
                 .flatMap(feature -> FeatureManifest.members(feature).stream())
                 .filter(member -> member.id().equals(id))
@@ -41,42 +41,42 @@ record BundleTraits(Bundle bundle) {
     }
 
     /// Whether it is of use without any DS component.
-    boolean hasActivatorOrExports() {
+    public boolean hasActivatorOrExports() {
         return header(Constants.BUNDLE_ACTIVATOR) != null
                 || !capabilities(PACKAGE).isEmpty();
     }
 
     /// Whether another bundle imports a package from it.
-    boolean isUsedAsLibrary() {
+    public boolean isUsedAsLibrary() {
         BundleWiring wiring = bundle.adapt(BundleWiring.class);
         List<BundleWire> wires = wiring == null ? null : wiring.getProvidedWires(PACKAGE);
         return wires != null && !wires.isEmpty();
     }
 
-    String header(String name) {
+    public String header(String name) {
         return bundle.getHeaders("").get(name);
     }
 
     /// Whether it has code that starts without another extender than that of DS.
-    boolean startsItself() {
+    public boolean startsItself() {
         return header(Constants.BUNDLE_ACTIVATOR) != null || header("Service-Component") != null;
     }
 
     /// Whether it imports packages of an API, and none of them is mandatory.
-    boolean importsOnlyOptionally(String api) {
+    public boolean importsOnlyOptionally(String api) {
         List<BundleRequirement> imports = requirements(PACKAGE).stream()
                 .filter(one -> filter(one).contains("(" + PACKAGE + "=" + api))
                 .toList();
         return !imports.isEmpty() && imports.stream().allMatch(BundleTraits::isOptional);
     }
 
-    List<ServiceReference<?>> registered() {
+    public List<ServiceReference<?>> registered() {
         ServiceReference<?>[] all = bundle.getState() == Bundle.UNINSTALLED ? null : bundle.getRegisteredServices();
         return all == null ? List.of() : List.of(all);
     }
 
     /// The services that it has registered under an interface.
-    List<ServiceReference<?>> registered(String service) {
+    public List<ServiceReference<?>> registered(String service) {
         return registered().stream()
                 .filter(one -> List.of((String[]) one.getProperty(Constants.OBJECTCLASS))
                         .contains(service))
@@ -84,7 +84,7 @@ record BundleTraits(Bundle bundle) {
     }
 
     /// The interfaces of its `osgi.service` capabilities that are not registered, except those of its DS components.
-    Set<String> unregisteredServices(List<DsComponent> components) {
+    public Set<String> unregisteredServices(List<DsComponent> components) {
         Set<String> promised = new TreeSet<>();
         // A feature declares services on behalf of its bundles.
         for (BundleCapability capability :
@@ -105,13 +105,13 @@ record BundleTraits(Bundle bundle) {
     }
 
     /// Whether it has a mandatory `osgi.service` requirement for an interface, as bnd writes for a mandatory reference.
-    boolean requiresService(String name) {
+    public boolean requiresService(String name) {
         return requirements(SERVICE).stream()
                 .anyMatch(one -> !isOptional(one) && filter(one).contains("=" + name + ")"));
     }
 
     /// Whether a class is in a package that it imports optionally or dynamically, and that no bundle provides to it.
-    boolean lacksOptionalPackageOf(String className) {
+    public boolean lacksOptionalPackageOf(String className) {
         String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
         BundleWiring wiring = bundle.adapt(BundleWiring.class);
         List<BundleWire> wires = wiring == null ? null : wiring.getRequiredWires(PACKAGE);
@@ -137,14 +137,14 @@ record BundleTraits(Bundle bundle) {
         }
     }
 
-    static boolean isOptional(BundleRequirement requirement) {
+    public static boolean isOptional(BundleRequirement requirement) {
         return !requirement
                 .getDirectives()
                 .getOrDefault(Namespace.REQUIREMENT_RESOLUTION_DIRECTIVE, Namespace.RESOLUTION_MANDATORY)
                 .equals(Namespace.RESOLUTION_MANDATORY);
     }
 
-    static String filter(BundleRequirement requirement) {
+    public static String filter(BundleRequirement requirement) {
         return requirement.getDirectives().getOrDefault(Namespace.REQUIREMENT_FILTER_DIRECTIVE, "");
     }
 
@@ -154,8 +154,44 @@ record BundleTraits(Bundle bundle) {
     }
 
     /// @param namespace null for all
-    List<BundleRequirement> requirements(String namespace) {
+    public List<BundleRequirement> requirements(String namespace) {
         BundleRevision revision = bundle.adapt(BundleRevision.class);
         return revision == null ? List.of() : revision.getDeclaredRequirements(namespace);
+    }
+
+    /// See OSGi Compendium 121.3.4.
+    public boolean hasBlueprint() {
+        String header = header("Bundle-Blueprint");
+        for (String clause : (header == null ? "OSGI-INF/blueprint/" : header).split(",", -1)) {
+            String path = clause.split(";", 2)[0].strip();
+            int name = path.lastIndexOf('/') + 1;
+            if (!path.isEmpty()
+                    && bundle.findEntries(
+                                    "/" + path.substring(path.startsWith("/") ? 1 : 0, name),
+                                    name == path.length() ? "*.xml" : path.substring(name),
+                                    false)
+                            != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// How many services the bundles have registered.
+    public static long serviceCount(Collection<Bundle> bundles) {
+        long count = 0;
+        for (Bundle bundle : bundles) {
+            try {
+                ServiceReference<?>[] services = bundle.getRegisteredServices();
+                count += services == null ? 0 : services.length;
+            } catch (IllegalStateException e) {
+                // It was uninstalled meanwhile, and has none.
+            }
+        }
+        return count;
+    }
+
+    public static String id(Bundle bundle) {
+        return bundle.getSymbolicName() + " " + bundle.getVersion();
     }
 }

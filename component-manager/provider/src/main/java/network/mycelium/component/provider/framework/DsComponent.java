@@ -11,13 +11,13 @@ import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
 
 /// One configuration of a Declarative Services component as SCR reported it, or a component that has none.
-record DsComponent(
+public record DsComponent(
         Bundle bundle,
         ComponentDescriptionDTO description,
         Optional<ComponentConfigurationDTO> configuration,
         State state) {
 
-    enum State {
+    public enum State {
         ACTIVE,
         /// A delayed component that nobody uses, a factory, or an immediate one whose activation is under way.
         SATISFIED,
@@ -30,14 +30,14 @@ record DsComponent(
     /// A mandatory reference that has too few services.
     ///
     /// @param target its filter, or null
-    record MissingService(String reference, String service, String target) {
+    public record MissingService(String reference, String service, String target) {
         @Override
         public String toString() {
             return "%s%s (reference %s)".formatted(service, target == null ? "" : " " + target, reference);
         }
     }
 
-    static List<DsComponent> of(
+    public static List<DsComponent> of(
             Bundle bundle,
             ComponentDescriptionDTO description,
             Collection<ComponentConfigurationDTO> configurations,
@@ -63,44 +63,44 @@ record DsComponent(
         };
     }
 
-    String name() {
+    public String name() {
         return description.name;
     }
 
     /// The `component.id` of its configuration, or -1.
-    long id() {
+    public long id() {
         return configuration.map(one -> one.id).orElse(-1L);
     }
 
-    boolean isUp() {
+    public boolean isUp() {
         return state == State.ACTIVE || state == State.SATISFIED;
     }
 
-    boolean isFactory() {
+    public boolean isFactory() {
         return description.factory != null;
     }
 
     /// Whether Configuration Admin has given it settings.
-    boolean isConfigured() {
+    public boolean isConfigured() {
         return configuration
                 .filter(one -> one.properties != null && one.properties.containsKey(Constants.SERVICE_PID))
                 .isPresent();
     }
 
     /// Whether its description sets a property to `optional`.
-    boolean declaresOptional(String property) {
+    public boolean declaresOptional(String property) {
         return "optional".equals(description.properties.get(property));
     }
 
-    boolean provides(String service) {
+    public boolean provides(String service) {
         return List.of(description.serviceInterfaces).contains(service);
     }
 
-    Optional<ActivationFailure> failure() {
+    public Optional<ActivationFailure> failure() {
         return configuration.map(one -> one.failure).map(ActivationFailure::new);
     }
 
-    List<MissingService> missing() {
+    public List<MissingService> missing() {
         return configuration.map(one -> one.unsatisfiedReferences).stream()
                 .flatMap(Arrays::stream)
                 .flatMap(unsatisfied -> Arrays.stream(description.references)
@@ -117,7 +117,7 @@ record DsComponent(
     }
 
     /// Its state as the predicate of a sentence.
-    String condition() {
+    public String condition() {
         return switch (state) {
             case ACTIVE -> "is active";
             case SATISFIED ->
@@ -137,12 +137,12 @@ record DsComponent(
         };
     }
 
-    boolean lacksNetwork() {
+    public boolean lacksNetwork() {
         return missingOfNetwork().isPresent();
     }
 
     /// A service that it lacks and that only a member of a network has.
-    Optional<String> missingOfNetwork() {
+    public Optional<String> missingOfNetwork() {
         return missing().stream()
                 .map(MissingService::service)
                 .filter(service -> service.startsWith("network.mycelium.identity."))

@@ -211,7 +211,7 @@ public final class InstalledBundles {
     }
 
     /// Why the last start of a bundle failed, or empty.
-    String startFailure(Bundle bundle) {
+    public String startFailure(Bundle bundle) {
         return failures.reason(bundle);
     }
 
@@ -245,9 +245,10 @@ public final class InstalledBundles {
     }
 
     private void startLimited(Bundle bundle, Consumer<String> report) throws BundleException {
-        var deadline = new WorkDeadline(startTimeout(), report).counting(() -> Readiness.serviceCount(List.of(bundle)));
+        var deadline =
+                new WorkDeadline(startTimeout(), report).counting(() -> BundleTraits.serviceCount(List.of(bundle)));
         Supplier<Optional<String>> cancelled = () -> nodeStops() ? Optional.of("the node stops") : halted.why(bundle);
-        starter.run(Readiness.id(bundle), deadline, cancelled, () -> {
+        starter.run(BundleTraits.id(bundle), deadline, cancelled, () -> {
             // Without its activation policy: a lazy bundle would count as ready though its activator has never run.
             bundle.start(Bundle.START_TRANSIENT);
             // Nobody may be waiting for it any more who would see to that.
@@ -258,11 +259,11 @@ public final class InstalledBundles {
         });
     }
 
-    Duration startTimeout() {
+    public Duration startTimeout() {
         return startTimeout.get();
     }
 
-    boolean nodeStops() {
+    public boolean nodeStops() {
         return context.getBundle(Constants.SYSTEM_BUNDLE_ID).getState() == Bundle.STOPPING;
     }
 

@@ -10,12 +10,12 @@ import org.osgi.framework.BundleEvent;
 /// The framework does not say who stops a bundle, but it calls synchronous listeners on the caller's thread. The
 /// component
 /// manager stops bundles on threads of its own, so a Gogo frame on the stack means a command such as `felix:stop`.
-final class OperatorStops {
+public final class OperatorStops {
     private static final String GOGO = "org.apache.felix.gogo.";
 
     private final Set<Long> stopped = ConcurrentHashMap.newKeySet();
 
-    void bundleChanged(BundleEvent event) {
+    public void bundleChanged(BundleEvent event) {
         long id = event.getBundle().getBundleId();
         switch (event.getType()) {
             case BundleEvent.STOPPING -> {
@@ -30,7 +30,7 @@ final class OperatorStops {
         }
     }
 
-    boolean contains(Bundle bundle) {
+    public boolean contains(Bundle bundle) {
         return stopped.contains(bundle.getBundleId());
     }
 }

@@ -108,7 +108,7 @@ public record Reconfiguration(NodeSet from, NodeSet to) {
         List<ServiceReference<?>> managed = Stream.of("ManagedService", "ManagedServiceFactory")
                 .flatMap(type -> traits.registered("org.osgi.service.cm." + type).stream())
                 .toList();
-        if (!BlueprintContainers.hasDefinitions(bundle)) {
+        if (!new BundleTraits(bundle).hasBlueprint()) {
             return isListed && managed.isEmpty() && traits.startsItself();
         }
         return isListed

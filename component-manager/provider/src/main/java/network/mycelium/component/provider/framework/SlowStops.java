@@ -76,7 +76,7 @@ final class SlowStops {
         long begun = System.nanoTime();
         try {
             boolean ended = deadline.of(thread)
-                    .counting(() -> Readiness.serviceCount(List.of(bundle)))
+                    .counting(() -> BundleTraits.serviceCount(List.of(bundle)))
                     .await(() -> "still stopping " + name(bundle), (step, unit) -> {
                         Duration left = limit.minusNanos(System.nanoTime() - begun);
                         Duration next = Duration.of(step, unit.toChronoUnit());

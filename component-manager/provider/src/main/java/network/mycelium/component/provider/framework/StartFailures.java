@@ -43,8 +43,8 @@ public final class StartFailures {
         record(bundle, trace.toString().strip().replace("\t", "    "));
     }
 
-    synchronized void record(Bundle bundle, String trace) {
-        traces.putLast(Readiness.id(bundle), trace);
+    public synchronized void record(Bundle bundle, String trace) {
+        traces.putLast(BundleTraits.id(bundle), trace);
         if (traces.size() > MAX_BUNDLES) {
             traces.pollFirstEntry();
         }
@@ -52,7 +52,7 @@ public final class StartFailures {
 
     synchronized void clear(Bundle bundle) {
         reasons.remove(bundle);
-        traces.remove(Readiness.id(bundle));
+        traces.remove(BundleTraits.id(bundle));
     }
 
     /// The traces of these bundles, and of the bundles that a failure's message is about.

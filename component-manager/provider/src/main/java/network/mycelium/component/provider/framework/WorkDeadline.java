@@ -69,7 +69,7 @@ public final class WorkDeadline {
     }
 
     /// @param count changes with each event that is progress
-    WorkDeadline counting(LongSupplier count) {
+    public WorkDeadline counting(LongSupplier count) {
         events = count;
         return this;
     }
@@ -80,7 +80,7 @@ public final class WorkDeadline {
     }
 
     /// Another deadline that reports to the same caller.
-    WorkDeadline next(Duration limit) {
+    public WorkDeadline next(Duration limit) {
         return new WorkDeadline(limit, report);
     }
 
@@ -89,7 +89,7 @@ public final class WorkDeadline {
     }
 
     /// Nanoseconds on the clock of the deadline.
-    long now() {
+    public long now() {
         return clock.getAsLong();
     }
 
@@ -97,7 +97,7 @@ public final class WorkDeadline {
     ///
     /// @param what is waited for
     /// @return whether the condition holds
-    boolean await(Supplier<String> what, ProgressDeadline.Wait wait) throws InterruptedException {
+    public boolean await(Supplier<String> what, ProgressDeadline.Wait wait) throws InterruptedException {
         begun = now();
         long since = wallClock.getAsLong();
         nextReport = REPORT_PERIOD;

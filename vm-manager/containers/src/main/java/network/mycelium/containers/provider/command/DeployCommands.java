@@ -28,6 +28,8 @@ import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.manifest.ManifestDeployer;
 import network.mycelium.containers.provider.Engine;
+import network.mycelium.containers.provider.command.options.DeploymentWords;
+import network.mycelium.containers.provider.command.options.VmOptions;
 import network.mycelium.containers.provider.compose.InlineValues;
 import network.mycelium.containers.provider.compose.translate.ExposedSecrets;
 import network.mycelium.containers.provider.compose.translate.VariableSealing;

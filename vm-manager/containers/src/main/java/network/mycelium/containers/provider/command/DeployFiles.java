@@ -22,7 +22,7 @@ import network.mycelium.node.command.UsageException;
 
 /// The files that `deploy` or `undeploy` was given: one deployment document, the files of a Compose project, or
 /// Kubernetes manifests.
-final class DeployFiles {
+public final class DeployFiles {
     private static final List<String> COMPOSE_NAMES =
             List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
     private static final Set<String> WITH_DOCUMENT = Set.of("--file", "--dry-run", "--wait", "--force", "--new-disk");
@@ -41,7 +41,7 @@ final class DeployFiles {
     private final boolean isManifests;
 
     /// @param command whose other arguments and options are refused, because the files set everything
-    DeployFiles(Arguments a, Command command, SourceReader reader) throws IOException {
+    public DeployFiles(Arguments a, Command command, SourceReader reader) throws IOException {
         this.a = a;
         List<String> names = new ArrayList<>();
         for (String given : a.all("--file")) {
@@ -121,20 +121,20 @@ final class DeployFiles {
                 .toList();
     }
 
-    boolean isManifests() {
+    public boolean isManifests() {
         return isManifests;
     }
 
     /// By their names, in order.
-    Map<String, String> texts() {
+    public Map<String, String> texts() {
         return texts;
     }
 
-    boolean isCompose() {
+    public boolean isCompose() {
         return sources.stream().anyMatch(Source::isCompose);
     }
 
-    List<Source> sources() {
+    public List<Source> sources() {
         return sources;
     }
 
@@ -148,7 +148,7 @@ final class DeployFiles {
     }
 
     /// The fields of a file that is not a Compose file.
-    Map<String, Object> document(DocumentReader reader) {
+    public Map<String, Object> document(DocumentReader reader) {
         Path file = sources.getFirst().file();
         if (!(reader.read(file.toString(), texts.values().iterator().next()) instanceof Map<?, ?> read)) {
             throw new IllegalArgumentException(

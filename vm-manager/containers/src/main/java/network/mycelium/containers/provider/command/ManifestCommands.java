@@ -15,7 +15,7 @@ import network.mycelium.node.command.Shown;
 /// `deploy` and `undeploy` for Kubernetes manifests, which the component `kubernetes` handles.
 ///
 /// @param service empty while that component is not ready
-record ManifestCommands(Supplier<Optional<ManifestDeployer>> service) {
+public record ManifestCommands(Supplier<Optional<ManifestDeployer>> service) {
 
     /// @param seconds how long to wait for all workloads; 0 not to wait
     Shown deploy(Arguments a, DeployFiles files, int seconds, PrintStream out) throws InterruptedException {
@@ -29,7 +29,7 @@ record ManifestCommands(Supplier<Optional<ManifestDeployer>> service) {
         return warnings.addTo(shown(outcomes, dryRun ? " (dry run)" : ""));
     }
 
-    Shown undeploy(Arguments a, DeployFiles files) {
+    public Shown undeploy(Arguments a, DeployFiles files) {
         return shown(deployer(files).delete(files.texts(), a.option("--namespace", "")), "");
     }
 

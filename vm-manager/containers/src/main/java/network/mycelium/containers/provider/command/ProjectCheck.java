@@ -8,7 +8,7 @@ import java.util.Set;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.PublishedPorts;
+import network.mycelium.containers.core.address.PublishedPorts;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.provider.Engine;

@@ -7,8 +7,8 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Discovery;
-import network.mycelium.containers.core.PublishedPorts;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.PublishedPorts;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 
 /// Gives a deployment addresses and published ports that no other has.

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Program;
 import network.mycelium.containers.core.Driver;
-import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.core.document.SecretVariables;
 
 /// Converts between the two forms of a deployment's fields. In the open form, each container has its variables under
 /// `environment`. In the sealed form, it has a projection of a generated secret instead.

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.federation.ServiceGateway;
 import network.mycelium.containers.federation.ServiceRefusedException;
 import network.mycelium.containers.federation.SharedService;

@@ -16,7 +16,7 @@ import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.RefusedException;
 import network.mycelium.component.Director.Running;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.node.Fakes;

@@ -10,7 +10,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Directive.State.Home;
 import network.mycelium.component.Director;
 import network.mycelium.component.state.StateBinding.Start;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;

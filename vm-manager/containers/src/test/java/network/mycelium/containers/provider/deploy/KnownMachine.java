@@ -10,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.Running;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;
 import network.mycelium.containers.network.Replica;

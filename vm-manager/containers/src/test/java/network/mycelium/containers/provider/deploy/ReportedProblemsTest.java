@@ -10,7 +10,7 @@ import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.Running;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.params.ParameterizedTest;

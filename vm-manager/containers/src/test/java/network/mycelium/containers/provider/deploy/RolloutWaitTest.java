@@ -15,7 +15,7 @@ import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Director.Running;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.network.Access;
 import network.mycelium.containers.network.EndpointPolicy;

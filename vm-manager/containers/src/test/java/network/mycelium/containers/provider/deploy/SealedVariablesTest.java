@@ -15,7 +15,7 @@ import network.mycelium.component.Director;
 import network.mycelium.component.state.InstanceStates;
 import network.mycelium.containers.core.Companion;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.identity.Statement;

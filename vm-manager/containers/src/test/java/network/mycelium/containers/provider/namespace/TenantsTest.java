@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.identity.Statement;

@@ -8,7 +8,7 @@ import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.federation.ServiceGateway;
 import network.mycelium.containers.federation.ServiceRefusedException;
 import network.mycelium.containers.federation.SharedService;

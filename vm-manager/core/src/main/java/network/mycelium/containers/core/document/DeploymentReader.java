@@ -24,7 +24,6 @@ import network.mycelium.containers.core.Placement.Preference;
 import network.mycelium.containers.core.Pod;
 import network.mycelium.containers.core.Port;
 import network.mycelium.containers.core.Replication;
-import network.mycelium.containers.core.SecretVariables;
 import network.mycelium.containers.core.ServiceClass;
 import network.mycelium.containers.core.Update;
 import network.mycelium.containers.core.Update.Strategy;

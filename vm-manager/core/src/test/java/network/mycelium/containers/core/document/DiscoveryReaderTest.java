@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Port;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.network.bridge.Subnet;
 
 /// What the containers and VMs of tenants may reach besides the public internet.

@@ -17,7 +17,7 @@ import network.mycelium.containers.core.Deployment.Program;
 import network.mycelium.containers.core.ReplicaSetup;
 import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.core.Sandbox;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.images.model.ImageConfig;
 import network.mycelium.containers.provider.ContainerId;
 import network.mycelium.containers.runtime.Container;

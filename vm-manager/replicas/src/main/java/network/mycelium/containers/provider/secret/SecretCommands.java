@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
-import network.mycelium.containers.core.SecretVariables;
+import network.mycelium.containers.core.document.SecretVariables;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;

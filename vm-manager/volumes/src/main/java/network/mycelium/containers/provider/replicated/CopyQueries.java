@@ -17,6 +17,8 @@ import network.mycelium.containers.core.mirror.Reply.Report;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.Survey;
 import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.replicated.copy.CopyConnection;
+import network.mycelium.containers.provider.replicated.copy.MirrorCodec;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.support.thread.BoundedFanOut;
 import network.mycelium.wire.Delimited;

@@ -7,6 +7,8 @@ import java.util.stream.IntStream;
 import network.mycelium.containers.core.mirror.ExtentChecksum;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.containers.provider.replicated.copy.ChecksumFile;
+import network.mycelium.containers.provider.replicated.copy.CopyFile;
 import network.mycelium.containers.provider.volume.VolumeName;
 
 /// Responds to other nodes' queries about this node's copies.

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import network.mycelium.containers.core.mirror.ExtentChecksum;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.containers.provider.replicated.copy.ChecksumFile;
 
 /// Verifies an open copy against its checksums and the other copies, and repairs it from these.
 ///

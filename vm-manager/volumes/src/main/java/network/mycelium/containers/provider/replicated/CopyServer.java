@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.containers.core.mirror.Copy;
 import network.mycelium.containers.core.mirror.Reply;
 import network.mycelium.containers.core.mirror.Request;
+import network.mycelium.containers.provider.replicated.copy.MirrorCodec;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.thread.Uninterruptible;

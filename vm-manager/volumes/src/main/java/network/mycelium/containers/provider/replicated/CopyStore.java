@@ -23,6 +23,11 @@ import network.mycelium.containers.core.mirror.FlushHistory;
 import network.mycelium.containers.core.mirror.Reply.Report;
 import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.VolumeRecord;
+import network.mycelium.containers.provider.replicated.copy.ChecksumFile;
+import network.mycelium.containers.provider.replicated.copy.CopyFile;
+import network.mycelium.containers.provider.replicated.copy.DivergedCopies;
+import network.mycelium.containers.provider.replicated.copy.HistoryFile;
+import network.mycelium.containers.provider.replicated.copy.OpenCopies;
 import network.mycelium.containers.volumes.VolumeImage;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.files.AtomicFiles;
@@ -39,7 +44,7 @@ import network.mycelium.files.SteadyFile;
 /// NAME/mounted/   while this node is the writer
 /// ASIDE.diverged  see DivergedCopies
 /// ```
-final class CopyStore {
+public final class CopyStore {
     private static final Logger LOG = System.getLogger(CopyStore.class.getName());
     /// What describes an image, and goes with it.
     private static final List<String> OF_IMAGE = List.of(OpenCopies.STAMPS, HistoryFile.NAME, ChecksumFile.NAME);
@@ -52,7 +57,7 @@ final class CopyStore {
     record Stored(String name, CopyState state, long bytes, long used, Instant modified) {}
 
     /// Why a copy is open.
-    enum Purpose {
+    public enum Purpose {
         /// For a writer with a container, on any node.
         MOUNT,
         /// For a writer without one.

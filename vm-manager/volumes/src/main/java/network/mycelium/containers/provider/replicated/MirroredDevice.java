@@ -24,6 +24,8 @@ import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.core.mirror.VolumeWriter;
 import network.mycelium.containers.machines.disk.BlockDevice;
+import network.mycelium.containers.provider.replicated.copy.CopyConnection;
+import network.mycelium.containers.provider.replicated.copy.CopyFile;
 import network.mycelium.ram.GuestDisk.Range;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.thread.Uninterruptible;

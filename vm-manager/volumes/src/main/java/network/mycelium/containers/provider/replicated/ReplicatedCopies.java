@@ -28,6 +28,7 @@ import network.mycelium.containers.core.mirror.Request;
 import network.mycelium.containers.core.mirror.Survey;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.replicated.copy.MirrorCodec;
 import network.mycelium.containers.provider.volume.VolumeName;
 import network.mycelium.containers.provider.volume.Volumes;
 import network.mycelium.containers.volumes.VolumeStore;

@@ -11,6 +11,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.containers.provider.volume.network.Needed;
+import network.mycelium.containers.provider.volume.network.VolumeClaim;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;

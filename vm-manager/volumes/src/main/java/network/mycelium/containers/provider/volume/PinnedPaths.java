@@ -23,6 +23,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.HostMounts;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.volume.PathRecords.Entry;
+import network.mycelium.containers.provider.volume.network.ElsewhereException;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;

@@ -17,6 +17,9 @@ import network.mycelium.component.state.StateCopy;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Tenants;
+import network.mycelium.containers.provider.volume.network.ElsewhereException;
+import network.mycelium.containers.provider.volume.network.NetworkVolume;
+import network.mycelium.containers.provider.volume.network.VolumeSaver;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.volumes.Encryption;
 import network.mycelium.containers.volumes.HostPaths;
@@ -107,7 +110,7 @@ public final class Volumes {
     volatile Coordination coordination;
 
     @Reference(cardinality = ReferenceCardinality.OPTIONAL, policy = ReferencePolicy.DYNAMIC)
-    volatile ContentCopies copies;
+    public volatile ContentCopies copies;
 
     @Activate
     public Volumes(
@@ -363,7 +366,7 @@ public final class Volumes {
     }
 
     /// Something that ends the use of a volume.
-    interface End {
+    public interface End {
         void run() throws IOException;
     }
 

@@ -14,6 +14,8 @@ import network.mycelium.containers.core.mirror.CopyState;
 import network.mycelium.containers.core.mirror.FlushHistory;
 import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
+import network.mycelium.containers.provider.replicated.copy.ChecksumFile;
+import network.mycelium.containers.provider.replicated.copy.CopyFile;
 import network.mycelium.containers.secrets.Tool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

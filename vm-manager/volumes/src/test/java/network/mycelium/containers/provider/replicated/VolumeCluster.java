@@ -23,6 +23,8 @@ import network.mycelium.containers.core.mirror.VolumeRecord;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.containers.provider.WaitingException;
 import network.mycelium.containers.provider.directive.Directed;
+import network.mycelium.containers.provider.replicated.copy.CopyFile;
+import network.mycelium.containers.provider.replicated.copy.MirrorCodec;
 import network.mycelium.containers.provider.volume.VolumeKeys;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.identity.Member;

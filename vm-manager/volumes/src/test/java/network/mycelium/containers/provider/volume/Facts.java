@@ -24,7 +24,7 @@ import network.mycelium.spores.Transaction.Operation.Put;
 import network.mycelium.spores.Watch;
 
 /// What two nodes of a test agree on: keys and locks in memory.
-final class Facts implements Coordination {
+public final class Facts implements Coordination {
     private final Map<String, KeyValue> keys = new TreeMap<>();
     private final Map<String, Semaphore> locks = new ConcurrentHashMap<>();
     private final List<OpenSession> sessions = new CopyOnWriteArrayList<>();
@@ -77,7 +77,7 @@ final class Facts implements Coordination {
     }
 
     /// As if all nodes had been silent for too long.
-    void endSessions() {
+    public void endSessions() {
         sessions.forEach(OpenSession::end);
     }
 

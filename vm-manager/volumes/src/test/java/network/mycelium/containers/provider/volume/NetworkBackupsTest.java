@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.util.Optional;
+import network.mycelium.containers.provider.volume.network.VolumeClaim;
 import network.mycelium.node.backup.BackupPart.Stored;
 import network.mycelium.spores.Transaction;
 import network.mycelium.spores.Transaction.Operation.Put;

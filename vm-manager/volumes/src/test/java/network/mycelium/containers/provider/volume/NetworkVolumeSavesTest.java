@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.mycelium.containers.provider.volume.network.ElsewhereException;
 import network.mycelium.libp2p.multiformats.Cid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

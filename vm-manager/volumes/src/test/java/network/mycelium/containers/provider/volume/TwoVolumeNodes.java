@@ -30,26 +30,26 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Two nodes with real file systems, which share simulated storage and coordination.
-abstract class TwoVolumeNodes {
-    static final Deployment DEPLOYMENT = Document.parse("""
+public abstract class TwoVolumeNodes {
+    public static final Deployment DEPLOYMENT = Document.parse("""
             {"name": "db", "image": "redis",
              "volumes": [{"kind": "network", "source": "data", "target": "/data", "encrypted": false}]}""").deployment();
 
     static final PeerId HOLDER = PeerId.parse("12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA");
 
     @TempDir
-    Path temp;
+    public Path temp;
 
-    final Facts facts = new Facts();
-    final List<Contents> all = new CopyOnWriteArrayList<>();
-    Volumes one;
-    Volumes other;
+    public final Facts facts = new Facts();
+    public final List<Contents> all = new CopyOnWriteArrayList<>();
+    public Volumes one;
+    public Volumes other;
 
     /// Of one node, which finds what others have that are up.
-    final class Contents implements ContentStore {
-        final Map<String, byte[]> own = new ConcurrentHashMap<>();
+    public final class Contents implements ContentStore {
+        public final Map<String, byte[]> own = new ConcurrentHashMap<>();
         volatile int added;
-        volatile boolean up = true;
+        public volatile boolean up = true;
         volatile boolean full;
 
         @Override
@@ -139,7 +139,7 @@ abstract class TwoVolumeNodes {
         other = node("elm", Duration.ofMillis(100));
     }
 
-    Volumes node(String name, Duration interval) {
+    public Volumes node(String name, Duration interval) {
         var volumes = new Volumes(
                 temp.resolve(name), 16 << 20, interval, new Sealed(), () -> "id-%s %s".formatted(name, name));
         var contents = new Contents();
@@ -149,17 +149,17 @@ abstract class TwoVolumeNodes {
         return volumes;
     }
 
-    static Path data(Held held) {
+    public static Path data(Held held) {
         return held.mounts().getFirst().source();
     }
 
     /// What all nodes are told of the volume.
-    String[] told() {
+    public String[] told() {
         return facts.text("containers/volumes/db_data").split(" ");
     }
 
     /// Until all nodes are told of an archive that has it: after one that took long a volume rests ten times as long.
-    void write(Held held, String text) throws IOException {
+    public void write(Held held, String text) throws IOException {
         Files.writeString(data(held).resolve("file"), text);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> all.stream()
@@ -168,7 +168,7 @@ abstract class TwoVolumeNodes {
                                 archive != null && new String(archive, StandardCharsets.ISO_8859_1).contains(text)));
     }
 
-    static ContentCopies copiesAt(Contents node) {
+    public static ContentCopies copiesAt(Contents node) {
         return Fakes.of(
                 ContentCopies.class,
                 Map.of(

@@ -7,6 +7,7 @@ import network.mycelium.capsules.core.format.BodyCodec;
 import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.job.JobState;
 import network.mycelium.capsules.job.TaskStatus;
+import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 

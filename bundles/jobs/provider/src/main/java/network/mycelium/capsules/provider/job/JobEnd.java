@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.job.JobState;
+import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.libp2p.multiformats.Cid;
 
 /// How a job ended.

@@ -15,6 +15,8 @@ import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.job.JobState;
 import network.mycelium.capsules.job.JobStatus;
 import network.mycelium.capsules.job.TaskStatus;
+import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Table;

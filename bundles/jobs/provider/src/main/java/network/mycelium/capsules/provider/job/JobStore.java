@@ -17,6 +17,12 @@ import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.core.lineage.CapsuleLinks;
+import network.mycelium.capsules.provider.task.Actions;
+import network.mycelium.capsules.provider.task.ContentPins;
+import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobSettings;
+import network.mycelium.capsules.provider.task.JobWire;
+import network.mycelium.capsules.provider.task.Workers;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.support.loop.ControlLoop;
 

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.Optional;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Outcome;
+import network.mycelium.capsules.provider.task.Actions;
+import network.mycelium.capsules.provider.task.ContentTrees;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.job.JobException;
+import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;

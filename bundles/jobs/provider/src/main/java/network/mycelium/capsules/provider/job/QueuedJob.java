@@ -25,6 +25,9 @@ import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.job.JobState;
 import network.mycelium.capsules.job.JobStatus;
 import network.mycelium.capsules.job.TaskStatus;
+import network.mycelium.capsules.provider.task.Actions;
+import network.mycelium.capsules.provider.task.ContentPins;
+import network.mycelium.capsules.provider.task.OutputSink;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 

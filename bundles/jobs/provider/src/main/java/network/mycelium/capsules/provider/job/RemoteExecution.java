@@ -17,6 +17,16 @@ import network.mycelium.capsules.core.job.FailureKind;
 import network.mycelium.capsules.core.job.wire.JobMessage;
 import network.mycelium.capsules.core.job.wire.JobReply;
 import network.mycelium.capsules.core.lineage.CapsuleLinks;
+import network.mycelium.capsules.provider.task.Actions;
+import network.mycelium.capsules.provider.task.ContentPins;
+import network.mycelium.capsules.provider.task.Execution;
+import network.mycelium.capsules.provider.task.Guests;
+import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobWire;
+import network.mycelium.capsules.provider.task.OutputSink;
+import network.mycelium.capsules.provider.task.TaskFailure;
+import network.mycelium.capsules.provider.task.TaskOrder;
+import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 

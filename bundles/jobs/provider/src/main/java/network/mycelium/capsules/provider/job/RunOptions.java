@@ -17,6 +17,8 @@ import network.mycelium.capsules.CapsuleException;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.job.JobRequest;
+import network.mycelium.capsules.provider.task.ContentPins;
+import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.capsules.runner.Program;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.mycorrhiza.market.RequestStatus;

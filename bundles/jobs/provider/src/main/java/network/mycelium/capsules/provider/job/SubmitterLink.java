@@ -13,6 +13,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.capsules.core.job.wire.JobReply;
+import network.mycelium.capsules.provider.task.JobWire;
+import network.mycelium.capsules.provider.task.OutputSink;
 import network.mycelium.libp2p.Stream;
 
 /// The runner's way to the submitter of one task. It outlasts a broken stream, and repeats its replies on the next

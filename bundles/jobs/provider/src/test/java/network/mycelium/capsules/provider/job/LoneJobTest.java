@@ -17,6 +17,8 @@ import network.mycelium.capsules.job.JobStatus;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Answer;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Caller;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Node;
+import network.mycelium.capsules.provider.task.ContentPins;
+import network.mycelium.capsules.provider.task.JobSettings;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.UsageException;

@@ -24,6 +24,8 @@ import network.mycelium.capsules.core.job.wire.JobReply;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Answer;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Caller;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Node;
+import network.mycelium.capsules.provider.task.JobSettings;
+import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.mycorrhiza.market.Amounts;

@@ -25,6 +25,7 @@ import network.mycelium.capsules.core.job.TaskSpec;
 import network.mycelium.capsules.core.job.Vote;
 import network.mycelium.capsules.job.JobRequest;
 import network.mycelium.capsules.job.TaskStatus;
+import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.runner.Program;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;

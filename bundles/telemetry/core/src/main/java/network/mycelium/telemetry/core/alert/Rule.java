@@ -1,6 +1,7 @@
 package network.mycelium.telemetry.core.alert;
 
 import java.util.Map;
+import network.mycelium.telemetry.core.alert.template.Template;
 
 /// An alerting or a recording rule. Durations are milliseconds.
 ///

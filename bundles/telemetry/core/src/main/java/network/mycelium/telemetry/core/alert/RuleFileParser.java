@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.mycelium.support.json.Fields;
 import network.mycelium.telemetry.channel.Severity;
+import network.mycelium.telemetry.core.alert.template.Template;
 import network.mycelium.telemetry.core.promql.PromQl;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryException;

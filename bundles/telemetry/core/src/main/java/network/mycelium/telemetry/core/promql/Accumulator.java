@@ -1,6 +1,7 @@
 package network.mycelium.telemetry.core.promql;
 
 import java.util.BitSet;
+import network.mycelium.telemetry.core.promql.syntax.Aggregator;
 import network.mycelium.telemetry.series.Labels;
 
 /// Folds the rows of one group into a value for each step, without keeping them.

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
+import network.mycelium.telemetry.core.promql.syntax.Aggregator;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryResult.Type;
 import network.mycelium.telemetry.series.Sample;

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryResult.Type;
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
 
 /// Evaluates `histogram_quantile` and `histogram_fraction` over classic histograms, whose buckets have the label `le`.
 final class Histograms {

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
+import network.mycelium.telemetry.core.promql.syntax.Tokens;
 import network.mycelium.telemetry.core.series.LabelRegex;
 import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.Labels;

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
+import network.mycelium.telemetry.core.promql.syntax.Tokens;
 import network.mycelium.telemetry.series.LabelMatcher;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.core.series.SeriesSource;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryException;

@@ -2,6 +2,8 @@ package network.mycelium.telemetry.core.promql;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.core.series.SeriesSource;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;

@@ -1,6 +1,8 @@
 package network.mycelium.telemetry.core.promql;
 
 import java.util.function.Consumer;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;
 

@@ -1,6 +1,7 @@
 package network.mycelium.telemetry.core.promql;
 
 import java.util.Arrays;
+import network.mycelium.telemetry.core.promql.syntax.Expr;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.Series;
 

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryResult;
 import network.mycelium.telemetry.series.Sample;

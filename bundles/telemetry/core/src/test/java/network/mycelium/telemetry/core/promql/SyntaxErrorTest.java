@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.util.List;
 import java.util.Random;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.series.QueryException;
 import network.mycelium.telemetry.series.QueryException.Kind;
 import network.mycelium.telemetry.series.QueryResult.Type;

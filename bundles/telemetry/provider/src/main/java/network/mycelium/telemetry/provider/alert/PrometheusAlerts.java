@@ -17,7 +17,7 @@ import network.mycelium.telemetry.core.alert.MergedAlerts;
 import network.mycelium.telemetry.core.alert.Rule;
 import network.mycelium.telemetry.core.alert.RuleGroup;
 import network.mycelium.telemetry.core.alert.RuleSet;
-import network.mycelium.telemetry.core.alert.Template;
+import network.mycelium.telemetry.core.alert.template.Template;
 import network.mycelium.telemetry.core.promql.PromQl;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;

@@ -11,7 +11,7 @@ import network.mycelium.node.metrics.Metric;
 import network.mycelium.node.metrics.MetricSource;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
-import network.mycelium.telemetry.core.promql.QueryLimits;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.provider.cluster.Members;
 import network.mycelium.telemetry.series.TimeSeries;
 import org.osgi.framework.BundleContext;

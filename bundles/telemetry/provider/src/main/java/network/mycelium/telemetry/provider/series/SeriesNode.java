@@ -17,7 +17,7 @@ import network.mycelium.node.metrics.Metrics;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.telemetry.core.promql.QueryEngine;
-import network.mycelium.telemetry.core.promql.QueryLimits;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.core.series.SeriesSource;
 import network.mycelium.telemetry.provider.cluster.Members;
 import network.mycelium.telemetry.series.AppendResult;

@@ -30,7 +30,7 @@ import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageFullException;
 import network.mycelium.storage.Stores;
 import network.mycelium.storage.provider.stores.TestStores;
-import network.mycelium.telemetry.core.promql.QueryLimits;
+import network.mycelium.telemetry.core.promql.syntax.QueryLimits;
 import network.mycelium.telemetry.provider.cluster.Members;
 import network.mycelium.telemetry.series.Labels;
 import network.mycelium.telemetry.series.QueryScope;

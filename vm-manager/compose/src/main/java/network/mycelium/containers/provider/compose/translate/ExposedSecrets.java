@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mycelium.containers.core.SecretVariables;
+import network.mycelium.containers.core.document.SecretVariables;
 import network.mycelium.node.command.Secrets;
 
 /// Finds passwords in the fields that stay readable to every member, such as one that Compose has interpolated into a

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.PublishedPorts;
+import network.mycelium.containers.core.address.PublishedPorts;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.compose.model.Node;
 import network.mycelium.containers.provider.compose.model.Project;

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import network.mycelium.containers.ContainerSecrets.Kind;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.SecretVariables;
+import network.mycelium.containers.core.document.SecretVariables;
 
 /// Turns each variable of a document that looks secret into a secret of its own, which no command shows again.
 public final class VariableSealing {

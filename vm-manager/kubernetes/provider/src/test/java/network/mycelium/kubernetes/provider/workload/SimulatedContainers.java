@@ -19,7 +19,7 @@ import network.mycelium.containers.JobRunStatus;
 import network.mycelium.containers.ReplicaStatus;
 import network.mycelium.containers.TaskStatus;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.ServiceAddresses;
+import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.core.document.Document;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.workload.control.NativeView;

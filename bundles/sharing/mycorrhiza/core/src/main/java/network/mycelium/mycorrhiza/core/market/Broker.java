@@ -19,6 +19,8 @@ import network.mycelium.mycorrhiza.core.auction.RoundInput;
 import network.mycelium.mycorrhiza.core.auction.RoundResult;
 import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.Timers;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 
 /// The broker role, for as long as this node has it. All its state comes from the members' messages, so a successor

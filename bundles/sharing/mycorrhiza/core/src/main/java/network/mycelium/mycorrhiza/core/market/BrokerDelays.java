@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.Misconduct;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.Timers;
 import network.mycelium.support.deadline.DelayTracker;
 
 /// Tells a slow broker from one that drops requests. A broker that responds after its requester has moved on is not

@@ -9,6 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.Penalties;
+import network.mycelium.mycorrhiza.core.market.context.Timers;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.Backoff;
 

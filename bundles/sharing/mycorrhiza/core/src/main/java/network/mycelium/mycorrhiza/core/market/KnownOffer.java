@@ -10,6 +10,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.auction.Offer;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
 import network.mycelium.mycorrhiza.core.calendar.Window;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.OfferStatus;

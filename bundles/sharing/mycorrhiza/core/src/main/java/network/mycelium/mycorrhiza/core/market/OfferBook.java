@@ -11,6 +11,9 @@ import java.util.SequencedMap;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.auction.Offer;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.Timers;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.Backoff;
 

@@ -8,6 +8,11 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Supplier;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.Receipt;
+import network.mycelium.mycorrhiza.core.market.context.ReceiptBook;
+import network.mycelium.mycorrhiza.core.market.context.Timers;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.rate.Backoff;
 

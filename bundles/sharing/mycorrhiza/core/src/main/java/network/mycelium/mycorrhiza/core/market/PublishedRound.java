@@ -19,6 +19,7 @@ import network.mycelium.mycorrhiza.core.auction.RoundResult;
 import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
 import network.mycelium.mycorrhiza.core.calendar.Window;
 import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.ReportWire;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.protobuf.StrictParser;

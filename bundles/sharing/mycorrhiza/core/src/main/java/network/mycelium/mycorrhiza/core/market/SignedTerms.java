@@ -6,6 +6,7 @@ import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.auction.Offer;
 import network.mycelium.mycorrhiza.core.calendar.Hours;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.market.DailyHours;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 

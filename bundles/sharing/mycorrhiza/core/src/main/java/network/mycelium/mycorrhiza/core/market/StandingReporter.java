@@ -11,6 +11,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.auction.Explanation;
 import network.mycelium.mycorrhiza.core.auction.Offer;
 import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 

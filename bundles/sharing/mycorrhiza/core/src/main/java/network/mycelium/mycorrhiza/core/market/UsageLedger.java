@@ -13,6 +13,10 @@ import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
 import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
+import network.mycelium.mycorrhiza.core.market.context.Receipt;
+import network.mycelium.mycorrhiza.core.market.context.ReceiptBook;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 
 /// The latest receipt of each pair of members, from which a broker computes fair shares.

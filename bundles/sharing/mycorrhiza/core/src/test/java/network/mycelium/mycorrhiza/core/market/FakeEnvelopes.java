@@ -5,10 +5,11 @@ import java.util.Arrays;
 import java.util.Objects;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 
 /// Signs with a checksum, which is fast and reveals any change. An envelope is: checksum, signer, payload.
-record FakeEnvelopes(PeerId self) implements Envelopes {
-    static FakeEnvelopes of(int number) {
+public record FakeEnvelopes(PeerId self) implements Envelopes {
+    public static FakeEnvelopes of(int number) {
         return new FakeEnvelopes(PeerId.ofPublicKey(
                 ByteBuffer.allocate(Long.BYTES).putLong(number).array()));
     }

@@ -11,6 +11,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.mycorrhiza.core.market.context.GrantEvent;
+import network.mycelium.mycorrhiza.core.market.context.HostState;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.DailyHours;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.mycorrhiza.market.Job;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import org.junit.jupiter.api.Test;

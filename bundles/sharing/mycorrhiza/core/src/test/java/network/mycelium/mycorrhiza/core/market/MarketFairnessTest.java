@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import network.mycelium.mycorrhiza.core.fairness.FairShare;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.RequestStatus;

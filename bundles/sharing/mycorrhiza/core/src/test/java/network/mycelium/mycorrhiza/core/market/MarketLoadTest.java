@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import network.mycelium.mycorrhiza.core.market.context.Misconduct;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.simulation.Links;

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.DailyHours;

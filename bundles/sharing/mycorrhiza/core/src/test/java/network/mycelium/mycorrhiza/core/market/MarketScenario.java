@@ -8,10 +8,10 @@ import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.testing.Seeds;
 
 /// Runs a scenario with several seeds on four nodes, once the members know each other.
-record MarketScenario(
+public record MarketScenario(
         SimulatedMarket market, SimulatedNode broker, SimulatedNode cheap, SimulatedNode dear, SimulatedNode user) {
     /// Nobody shares yet.
-    static void empty(Consumer<MarketScenario> scenario) {
+    public static void empty(Consumer<MarketScenario> scenario) {
         Seeds.each(3, seed -> {
             var market = new SimulatedMarket(seed, 4);
             scenario.accept(new MarketScenario(market, market.node(0), market.node(1), market.node(2), market.node(3)));
@@ -19,7 +19,7 @@ record MarketScenario(
     }
 
     /// Two providers share 4 CPUs each, at the prices 1 and 3.
-    static void shared(Consumer<MarketScenario> scenario) {
+    public static void shared(Consumer<MarketScenario> scenario) {
         empty(s -> {
             s.cheap.share(SimulatedMarket.offer(4, 1));
             s.dear.share(SimulatedMarket.offer(4, 3));
@@ -28,7 +28,7 @@ record MarketScenario(
         });
     }
 
-    void run(double seconds) {
+    public void run(double seconds) {
         market.run(seconds);
     }
 
@@ -37,7 +37,7 @@ record MarketScenario(
     }
 
     /// Requests all CPUs of the cheap provider, and waits for the grant.
-    String granted(int seconds) {
+    public String granted(int seconds) {
         String id = request(4, seconds);
         awaitGrant(0.1, id, cheap);
         return id;
@@ -56,7 +56,7 @@ record MarketScenario(
         return Duration.between(grant.since(), grant.until()).toMillis() / 1000.0;
     }
 
-    double usedSeconds(SimulatedNode atBroker) {
+    public double usedSeconds(SimulatedNode atBroker) {
         return atBroker.view().usage().stream()
                 .filter(usage -> usage.member().equals(user.peer))
                 .mapToDouble(usage -> usage.used().toMillis() / 1000.0)

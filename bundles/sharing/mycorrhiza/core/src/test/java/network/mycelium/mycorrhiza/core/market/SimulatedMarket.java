@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 import network.mycelium.mycorrhiza.market.Price;
@@ -18,19 +19,19 @@ import network.mycelium.simulation.Links;
 import network.mycelium.simulation.Simulation;
 
 /// Nodes under the simulator. Their numbers are the broker order, and each notices a lost member after 3 s.
-final class SimulatedMarket {
+public final class SimulatedMarket {
     static final Instant START = Instant.parse("2026-03-02T12:00:00Z");
 
     private static final long DETECTION = 3_000;
 
-    final Simulation simulation;
-    final Links links;
-    final List<SimulatedNode> nodes = new ArrayList<>();
+    public final Simulation simulation;
+    public final Links links;
+    public final List<SimulatedNode> nodes = new ArrayList<>();
 
     private final Map<PeerId, SimulatedNode> byPeer = new HashMap<>();
     private final long[][] lastSeen;
 
-    SimulatedMarket(long seed, int size) {
+    public SimulatedMarket(long seed, int size) {
         this(seed, size, Links.Conditions.LOCAL);
     }
 
@@ -56,11 +57,11 @@ final class SimulatedMarket {
         return OfferTerms.of(Amounts.of(cpus, 0)).withPrice(Price.of(price));
     }
 
-    SimulatedNode node(int number) {
+    public SimulatedNode node(int number) {
         return nodes.get(number);
     }
 
-    SimulatedNode node(PeerId peer) {
+    public SimulatedNode node(PeerId peer) {
         return byPeer.get(peer);
     }
 

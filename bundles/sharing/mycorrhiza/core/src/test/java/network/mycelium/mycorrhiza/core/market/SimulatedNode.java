@@ -14,6 +14,11 @@ import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.UnaryOperator;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.market.context.GrantEvent;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
+import network.mycelium.mycorrhiza.core.market.context.MarketPorts;
+import network.mycelium.mycorrhiza.core.market.context.Misconduct;
+import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
@@ -25,27 +30,27 @@ import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.simulation.Machine;
 
 /// A [MarketNode] with simulated ports, which assert that no capacity is granted or released twice.
-final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, MarketPorts.Events {
-    record Report(PeerId member, Misconduct kind) {}
+public final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, MarketPorts.Events {
+    public record Report(PeerId member, Misconduct kind) {}
 
-    interface Call {
+    public interface Call {
         void on(MarketNode node) throws MarketException;
     }
 
-    final int number;
-    final FakeEnvelopes envelopes;
-    final PeerId peer;
+    public final int number;
+    public final FakeEnvelopes envelopes;
+    public final PeerId peer;
     final Machine machine;
     final Map<String, Amounts> reservations = new LinkedHashMap<>();
-    final Map<String, byte[]> stored = new HashMap<>();
+    public final Map<String, byte[]> stored = new HashMap<>();
     final List<GrantEvent> events = new ArrayList<>();
-    final List<Report> reports = new ArrayList<>();
+    public final List<Report> reports = new ArrayList<>();
 
     MarketNode core;
     PeerId group;
     boolean guest;
     Amounts capacity = Amounts.of(64, 65_536);
-    Duration clockAhead = Duration.ZERO;
+    public Duration clockAhead = Duration.ZERO;
     long sentBytes;
 
     /// Changes an outgoing message, or drops it by returning null.
@@ -79,11 +84,11 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
         schedule();
     }
 
-    Instant now() {
+    public Instant now() {
         return SimulatedMarket.START.plus(clockAhead).plusMillis(market.simulation.nowMillis());
     }
 
-    void call(Call call) {
+    public void call(Call call) {
         try {
             call.on(core);
         } catch (MarketException e) {
@@ -120,7 +125,7 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
                 && status.grant().orElseThrow().provider().equals(provider.peer);
     }
 
-    BrokerView view() {
+    public BrokerView view() {
         return core.brokerView().orElseThrow();
     }
 
@@ -138,23 +143,23 @@ final class SimulatedNode implements MarketPorts.Inventory, MarketPorts.Store, M
         return sent;
     }
 
-    MarketMember asMember() {
+    public MarketMember asMember() {
         return new MarketMember(peer, name, group, guest);
     }
 
-    void restart() {
+    public void restart() {
         machine.crash();
         machine.start();
     }
 
-    void setMembers(List<MarketMember> current) {
+    public void setMembers(List<MarketMember> current) {
         if (!current.equals(members)) {
             members = current;
             call(node -> node.setMembers(current));
         }
     }
 
-    void receive(PeerId from, Wire.MarketMessage.Builder message) {
+    public void receive(PeerId from, Wire.MarketMessage.Builder message) {
         call(node -> node.receive(from, message.build().toByteArray()));
     }
 

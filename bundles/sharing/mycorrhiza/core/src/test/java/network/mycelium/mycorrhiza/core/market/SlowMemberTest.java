@@ -3,6 +3,8 @@ package network.mycelium.mycorrhiza.core.market;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import network.mycelium.mycorrhiza.core.market.context.Misconduct;
+import network.mycelium.mycorrhiza.core.market.context.NodeContext;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import org.junit.jupiter.api.Test;
 

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.forecast.DemandHistory;
-import network.mycelium.mycorrhiza.core.market.GrantEvent;
+import network.mycelium.mycorrhiza.core.market.context.GrantEvent;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.Price;

@@ -8,7 +8,7 @@ import network.mycelium.component.Director;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.Rendezvous;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.mycorrhiza.core.market.MarketMember;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.node.command.Access;
 
 /// The live members that run the market and may take part, in the order in which they act as broker. Each node that

@@ -9,6 +9,7 @@ import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.DailyHours;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.mycorrhiza.provider.market.host.OwnerConditions;
 import network.mycelium.node.command.Sizes;
 
 /// The parsed [MarketConfig].

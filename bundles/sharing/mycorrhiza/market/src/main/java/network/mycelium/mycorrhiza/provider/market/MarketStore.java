@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import network.mycelium.mycorrhiza.core.market.MarketPorts;
+import network.mycelium.mycorrhiza.core.market.context.MarketPorts;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.Stores;

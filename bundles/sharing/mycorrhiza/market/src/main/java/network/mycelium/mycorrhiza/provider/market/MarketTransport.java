@@ -20,7 +20,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
-import network.mycelium.mycorrhiza.core.market.MarketPorts;
+import network.mycelium.mycorrhiza.core.market.context.MarketPorts;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.wire.Delimited;

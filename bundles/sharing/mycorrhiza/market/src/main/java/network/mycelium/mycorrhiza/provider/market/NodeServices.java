@@ -8,6 +8,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.provider.market.host.HostSensors;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.Database;
 import network.mycelium.storage.Stores;

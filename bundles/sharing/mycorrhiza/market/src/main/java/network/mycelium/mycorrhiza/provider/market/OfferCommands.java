@@ -18,6 +18,7 @@ import network.mycelium.mycorrhiza.market.MemberUsage;
 import network.mycelium.mycorrhiza.market.OfferStatus;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 import network.mycelium.mycorrhiza.market.Price;
+import network.mycelium.mycorrhiza.provider.market.host.AmountTexts;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Arguments;
 import network.mycelium.node.command.Command;

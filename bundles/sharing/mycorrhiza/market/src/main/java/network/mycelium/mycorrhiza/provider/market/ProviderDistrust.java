@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.mycorrhiza.core.market.MarketMember;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.trust.Trust;
 

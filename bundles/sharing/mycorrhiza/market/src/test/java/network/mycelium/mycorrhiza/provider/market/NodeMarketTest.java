@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import network.mycelium.libp2p.Host;
-import network.mycelium.mycorrhiza.core.market.MarketMember;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.Grant;
 import network.mycelium.mycorrhiza.market.GrantExecutor;

@@ -23,6 +23,7 @@ import network.mycelium.identity.Presence;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.provider.market.host.HostSensors;
 import network.mycelium.node.Fakes;
 import network.mycelium.node.TestCommands;
 import network.mycelium.node.command.Access;

@@ -13,7 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.mycorrhiza.core.market.MarketMember;
+import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
