@@ -23,6 +23,9 @@ record Template(Function<String, String> variables, Consumer<String> unset) {
     }
 
     private String expand(String text, int depth) {
+        if (depth > MAX_DEPTH) {
+            throw new IllegalArgumentException("the variables of this value are nested too deeply");
+        }
         var result = new StringBuilder();
         int at = 0;
         for (int dollar; (dollar = text.indexOf('$', at)) >= 0; ) {
@@ -40,8 +43,8 @@ record Template(Function<String, String> variables, Consumer<String> unset) {
                 result.append('$');
                 at += text.startsWith("$", at) ? 1 : 0;
             }
-            if (result.length() > MAX_LENGTH || depth > MAX_DEPTH) {
-                throw new IllegalArgumentException("the variables make this value too long or too deeply nested");
+            if (result.length() > MAX_LENGTH) {
+                throw new IllegalArgumentException("the variables make this value too long");
             }
         }
         return result.append(text, at, text.length()).toString();

@@ -28,6 +28,7 @@ final class ComposeKeys {
     private record Rule(Treatment treatment, String reason) {}
 
     private static final Pattern GROUP = Pattern.compile("(.*)\\{(.*)}");
+    private static final Pattern NOTHING = Pattern.compile("(?i)|false|no?|off|\\[]|\\{}");
     private static final String HOST_NAMESPACE = "a container cannot share namespaces with its host or another service";
 
     /// The keys of a service.
@@ -170,7 +171,7 @@ final class ComposeKeys {
 
     /// A value such as `privileged: false` asks for nothing.
     private static void report(Node value, Rule rule, Findings findings) {
-        if (!value.isSet() || Set.of("", "false", "[]", "{}").contains(String.valueOf(value.plain()))) {
+        if (!value.isSet() || NOTHING.matcher(String.valueOf(value.plain())).matches()) {
             return;
         }
         switch (rule.treatment()) {

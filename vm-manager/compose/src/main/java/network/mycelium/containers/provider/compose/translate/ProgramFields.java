@@ -78,7 +78,10 @@ final class ProgramFields {
         Node service = draft.service;
         draft.copy("init", service.get("init"), Node::isTrue);
         draft.copy("hostname", service.get("hostname"), Node::text);
-        draft.copy("shmMiB", service.get("shm_size"), ProgramFields::mebibytes);
+        Node shm = service.get("shm_size");
+        if (shm.isSet() && shm.bytes() != 0) {
+            draft.put("shmMiB", mebibytes(shm), shm);
+        }
         draft.copy("security.readOnly", service.get("read_only"), Node::isTrue);
         draft.copy(
                 "security.dropCapabilities", service.get("cap_drop"), names -> Translator.capabilities(names.texts()));

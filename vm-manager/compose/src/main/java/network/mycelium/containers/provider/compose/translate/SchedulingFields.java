@@ -1,8 +1,11 @@
 package network.mycelium.containers.provider.compose.translate;
 
+import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -133,12 +136,18 @@ final class SchedulingFields {
 
     static void placement(Draft draft) {
         Node placement = draft.service.get("deploy", "placement");
+        Map<String, String> required = new HashMap<>();
         for (Node constraint : placement.get("constraints").list()) {
             Matcher label = CONSTRAINT.matcher(constraint.text().strip());
-            if (label.matches()) {
+            if (!label.matches()) {
+                draft.findings.refuse(constraint, "not supported: expected node.labels.KEY == VALUE");
+            } else if (required.computeIfAbsent(label.group(1), _ -> label.group(2))
+                    .equals(label.group(2))) {
                 draft.putEntry("placement.labels", label.group(1), label.group(2), constraint);
             } else {
-                draft.findings.refuse(constraint, "not supported: expected node.labels.KEY == VALUE");
+                draft.findings.refuse(
+                        constraint,
+                        "all constraints apply, and no node has two values for a label; replace the list with !override");
             }
         }
         List<Node> preferences = placement.get("preferences").list();
@@ -149,7 +158,10 @@ final class SchedulingFields {
             }
             draft.put("placement.spread", label.substring(NODE_LABEL.length()), preference);
         }
-        draft.copy("placement.perNode", placement.get("max_replicas_per_node"), Node::integer);
+        Node perNode = placement.get("max_replicas_per_node");
+        if (perNode.isSet() && perNode.integer() != 0) {
+            draft.put("placement.perNode", perNode.integer(), perNode);
+        }
     }
 
     static void update(Draft draft) {
@@ -165,7 +177,12 @@ final class SchedulingFields {
                 .filter(Node::isSet)
                 .max(Comparator.comparing(Node::duration))
                 .ifPresent(longer -> draft.put("update.windowSeconds", ProgramFields.seconds(longer), longer));
-        draft.copy("update.failures", update.get("max_failure_ratio"), ratio -> (long) (ratio.decimal() * replicas));
+        draft.copy(
+                "update.failures",
+                update.get("max_failure_ratio"),
+                ratio -> BigDecimal.valueOf(ratio.decimal())
+                        .multiply(BigDecimal.valueOf(replicas))
+                        .longValue());
         if (!Set.of("", "rollback").contains(update.get("failure_action").text())) {
             draft.findings.ignore(update.get("failure_action"), "a failed update always rolls back");
         }
