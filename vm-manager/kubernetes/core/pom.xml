@@ -25,4 +25,22 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.json</groupId><artifactId>json</artifactId><scope>test</scope></dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <!-- The simulated network, against which the provider runs kubectl and Helm. -->
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>tests</id>
+            <goals><goal>test-jar</goal></goals>
+            <configuration>
+              <includes><include>network/mycelium/kubernetes/core/workload/Simulated*</include></includes>
+              <archive combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -1,6 +1,6 @@
 package network.mycelium.kubernetes.provider.workload;
 
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.instance;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.instance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -10,6 +10,8 @@ import java.util.List;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.store.MemoryStore;
+import network.mycelium.kubernetes.core.workload.SimulatedCluster;
+import network.mycelium.kubernetes.core.workload.SimulatedContainers;
 import network.mycelium.kubernetes.core.workload.control.WorkloadController;
 import network.mycelium.kubernetes.core.workload.policy.WorkloadPolicy;
 import network.mycelium.kubernetes.core.workload.sign.Signer;

@@ -1,4 +1,4 @@
-package network.mycelium.kubernetes.provider.workload;
+package network.mycelium.kubernetes.core.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,13 +31,12 @@ import network.mycelium.kubernetes.core.store.ControllerWrites;
 import network.mycelium.kubernetes.core.store.MemoryStore;
 import network.mycelium.kubernetes.core.store.ObjectChange;
 import network.mycelium.kubernetes.core.store.ObjectStore;
-import network.mycelium.kubernetes.core.workload.NativeNames;
 import network.mycelium.kubernetes.core.workload.control.WorkloadController;
 import network.mycelium.kubernetes.core.workload.policy.WorkloadPolicy;
 import network.mycelium.kubernetes.core.workload.sign.Signer;
 
 /// The verbs, the policy and the controller over a store in memory, [SimulatedContainers] and a clock of their own.
-final class SimulatedCluster {
+public final class SimulatedCluster {
     private static final int ROUNDS = 12;
 
     final SimulatedContainers natives = new SimulatedContainers();
@@ -132,7 +131,7 @@ final class SimulatedCluster {
         return new ObjectKey(kind, "default", name);
     }
 
-    static String instance(Kind kind, String name) {
+    public static String instance(Kind kind, String name) {
         return NativeNames.instance(key(kind, name));
     }
 
@@ -166,7 +165,7 @@ final class SimulatedCluster {
     /// @param spec further fields of the workload, `pod` of its pods and `container` of that
     /// container, each in YAML's
     ///     flow style without braces
-    static String workload(String kind, String name, String spec, String pod, String container) {
+    public static String workload(String kind, String name, String spec, String pod, String container) {
         String image = container.contains("image:") ? "" : "image: nginx, ";
         String selector = kind.equals("Job") ? "" : "selector: {matchLabels: {app: %s}}, ".formatted(name);
         return """

@@ -1,4 +1,4 @@
-package network.mycelium.kubernetes.provider.workload;
+package network.mycelium.kubernetes.core.workload;
 
 import java.io.IOException;
 import java.time.Instant;
@@ -30,7 +30,7 @@ import network.mycelium.kubernetes.core.workload.status.NativeNode;
 
 /// The component `containers` in memory. The real reader checks every document. An image named `missing` cannot be
 /// pulled, and the pods of one named `broken` never become ready.
-final class SimulatedContainers implements NativeView, NativeWrites, NativeRules {
+public final class SimulatedContainers implements NativeView, NativeWrites, NativeRules {
     /// What the nodes report for every deployment.
     final Map<String, Long> volumeSizes = new HashMap<>();
 
@@ -228,7 +228,7 @@ final class SimulatedContainers implements NativeView, NativeWrites, NativeRules
     }
 
     /// Lets the nodes work: each deployment gains, loses or updates one replica, and a job without a schedule runs.
-    synchronized void advance(Instant now) {
+    public synchronized void advance(Instant now) {
         for (String instance : signed.keySet()) {
             JsonObject document = standing(instance);
             if (!document.has("job")) {

@@ -1,8 +1,8 @@
-package network.mycelium.kubernetes.provider.workload;
+package network.mycelium.kubernetes.core.workload;
 
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.condition;
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.instance;
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.workload;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.condition;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.instance;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
-import network.mycelium.kubernetes.core.workload.Annotations;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,9 +1,9 @@
-package network.mycelium.kubernetes.provider.workload;
+package network.mycelium.kubernetes.core.workload;
 
 import static network.mycelium.kubernetes.core.object.JsonObject.object;
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.condition;
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.instance;
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.workload;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.condition;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.instance;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,7 +15,6 @@ import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.Metadata;
 import network.mycelium.kubernetes.core.object.ObjectKey;
-import network.mycelium.kubernetes.core.workload.PodReplicas;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

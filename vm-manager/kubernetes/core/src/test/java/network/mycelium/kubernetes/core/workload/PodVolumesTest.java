@@ -1,6 +1,6 @@
-package network.mycelium.kubernetes.provider.workload;
+package network.mycelium.kubernetes.core.workload;
 
-import static network.mycelium.kubernetes.provider.workload.SimulatedCluster.workload;
+import static network.mycelium.kubernetes.core.workload.SimulatedCluster.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
