@@ -117,7 +117,9 @@ final class ProgramFields {
             case "seccomp=unconfined" -> draft.put("security.seccomp", false, option);
             case "apparmor=unconfined" -> draft.put("security.appArmor", false, option);
             // The node's own profile has the effect of Docker's.
-            case "no-new-privileges=false", "apparmor=docker-default", "label=disable" -> {}
+            case "no-new-privileges=false", "apparmor=docker-default" -> {}
+            case "label=disable" ->
+                draft.findings.ignore(option, "on a host with SELinux, apparmor=unconfined lifts the label");
             default ->
                 draft.findings.refuse(
                         option, "not supported: expected no-new-privileges, seccomp=unconfined or apparmor=unconfined");

@@ -207,6 +207,15 @@ class TranslatorTest {
     }
 
     @Test
+    void disabling_the_selinux_label_warns_of_the_option_that_does_it() {
+        var project = TestProject.web("security_opt: ['label=disable']");
+
+        project.translate();
+
+        assertThat(project.warnings).anyMatch(line -> line.endsWith("apparmor=unconfined lifts the label"));
+    }
+
+    @Test
     void one_run_reports_the_faults_of_all_files_and_services() {
         var project = new TestProject("""
                 services:
