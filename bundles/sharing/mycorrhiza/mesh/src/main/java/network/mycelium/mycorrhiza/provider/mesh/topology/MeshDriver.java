@@ -71,7 +71,7 @@ final class MeshDriver implements MeshNetwork, ConnectionListener {
         gossip = new AntiEntropy<>(
                 "mesh cards",
                 new AntiEntropy.Limits(2L * CardCodec.PAGE, CardCodec.PAGE, 1),
-                SignedCard::size,
+                card -> (int) card.size(),
                 (peer, cards) -> rpc.call(host, peer, CardExchange.of(Kind.PUSH, cards)));
         member = new MeshMember(profile, System.currentTimeMillis(), codec, this, new SplittableRandom(), now());
     }
