@@ -301,8 +301,6 @@
         <configuration>
           <fork>false</fork>
           <parameters>true</parameters>
-          <!-- Line numbers, but no names of local variables: those are a tenth of the bundles. -->
-          <debuglevel>lines,source</debuglevel>
           <proc>none</proc>
           <showWarnings>false</showWarnings>
         </configuration>

@@ -7,7 +7,6 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -49,7 +48,6 @@ record BundledCommands(List<Path> jars, URLClassLoader loader, List<Group> group
         List<URL> urls = new ArrayList<>();
         for (Path jar : jars) {
             urls.add(jar.toUri().toURL());
-            urls.addAll(packedClasses(jar));
         }
         var loader = new URLClassLoader(urls.toArray(URL[]::new), BundledCommands.class.getClassLoader());
         List<Group> groups = new ArrayList<>();
@@ -63,22 +61,6 @@ record BundledCommands(List<Path> jars, URLClassLoader loader, List<Group> group
             }
         }
         return new BundledCommands(jars, loader, groups);
-    }
-
-    /// A copy of the embedded jar in which a large bundle has its classes.
-    private static List<URL> packedClasses(Path bundle) throws IOException {
-        try (var jar = new JarFile(bundle.toFile())) {
-            JarEntry packed = jar.getJarEntry("classes.jar");
-            if (packed == null) {
-                return List.of();
-            }
-            Path copy = Files.createTempFile("classes", ".jar");
-            copy.toFile().deleteOnExit();
-            try (InputStream in = jar.getInputStream(packed)) {
-                Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
-            }
-            return List.of(copy.toUri().toURL());
-        }
     }
 
     private static List<String> groupClasses(JarFile jar) throws IOException {

@@ -22,8 +22,6 @@ import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import network.mycelium.node.command.Command;
 import network.mycelium.node.command.CommandList;
 import network.mycelium.node.setting.Metatype;
@@ -108,12 +106,7 @@ final class NodeInterfaces {
     }
 
     private void protocols(String name, InputStream in) throws IOException {
-        if (name.equals("classes.jar")) {
-            var packed = new ZipInputStream(in);
-            for (ZipEntry entry; (entry = packed.getNextEntry()) != null; ) {
-                protocols(entry.getName(), packed);
-            }
-        } else if (name.matches("network/mycelium/.+\\.class")) {
+        if (name.matches("network/mycelium/.+\\.class")) {
             PROTOCOL.matcher(new String(in.readAllBytes(), ISO_8859_1))
                     .results()
                     .forEach(protocol -> lines.put("protocol " + protocol.group(1), "spoken"));

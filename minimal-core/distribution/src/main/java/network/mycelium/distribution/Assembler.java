@@ -7,7 +7,6 @@ import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.launcher.home.HomeFormat;
 import network.mycelium.launcher.verify.CoreManifest;
@@ -20,36 +19,6 @@ import network.mycelium.repository.provider.publish.RepositoryPublisher;
 /// themselves. The key is `$MYCELIUM_RELEASE_KEY`, else one made once in
 /// `~/.mycelium/keys`.
 public final class Assembler {
-    /// The bundles that are large enough for packing to pay.
-    private static final Set<String> PACKED = Set.of(
-            "bft",
-            "containers",
-            "federation",
-            "http",
-            "ipfs",
-            "ipfs.public",
-            "jobs",
-            "kubernetes",
-            "libp2p.mdns",
-            "libp2p.nat",
-            "libp2p.portmap",
-            "libp2p.websocket",
-            "mail",
-            "market",
-            "mesh",
-            "models",
-            "mqtt",
-            "postgresql",
-            "protobuf-java",
-            "ram",
-            "repository.maven",
-            "shell.ssh",
-            "simulate",
-            "spores",
-            "telemetry",
-            "trust",
-            "wasm");
-
     private Assembler() {}
 
     /// @param args staged jars, target directory, the `mycelium` script, `jvm.options`, the version, the script
@@ -64,10 +33,10 @@ public final class Assembler {
         Files.writeString(dist.resolve(HomeFormat.FILE), HomeFormat.CURRENT + "\n");
         Files.write(dist.resolve("core/00-core/build"), output(args[5]));
         var cache = new JarCache(dist.resolveSibling("rewritten"), dist.resolveSibling("classes"));
-        // Packing these would slow the boot.
         try (Stream<Path> jars = Files.walk(dist)) {
-            cache.rewrite(jars.filter(file -> file.toString().endsWith(".jar")).toList(), "trim", JarTrimmer::trim);
+            cache.rewrite(jars.filter(file -> file.toString().endsWith(".jar")).toList(), JarDesugarer::desugar);
         }
+        cache.prune();
         Files.copy(Path.of(args[2]), dist.resolve("mycelium"), StandardCopyOption.COPY_ATTRIBUTES);
         Path scripts = Files.createDirectory(dist.resolve("scripts"));
         for (String command : List.of("doctor", "train")) {
@@ -87,8 +56,6 @@ public final class Assembler {
         try (Stream<Path> jars = Files.list(stage.resolve("bundles"))) {
             bundles = jars.sorted().toList();
         }
-        cache.rewrite(bundles.stream().filter(Assembler::isPacked).toList(), "pack", ClassPacker::pack);
-        cache.prune();
         Path repository = dist.resolve("repository");
         // The manifest of the core says which index is the right one; a clock has no say in it.
         publisher.publish(repository, key, bundles, Instant.MAX);
@@ -97,10 +64,6 @@ public final class Assembler {
         var signer = ReleaseKey.read(key);
         CoreManifest.write(dist, signer::sign, signer.publicKey());
         CoreArchive.write(dist, args[4], key, dist.resolveSibling("network.mycelium.core-" + args[4] + ".jar"));
-    }
-
-    private static boolean isPacked(Path bundle) {
-        return PACKED.contains(bundle.getFileName().toString().replaceFirst("-[0-9].*", ""));
     }
 
     private static byte[] output(String script) throws IOException {

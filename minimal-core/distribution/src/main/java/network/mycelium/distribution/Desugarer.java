@@ -35,16 +35,22 @@ final class Desugarer {
     private static final Pattern COMBINED =
             Pattern.compile("java/lang/Runnable|java/util/function/(?!(Int|Long|Double)Consumer).*");
 
+    /// New stack maps would need the class hierarchy of each library, so the original ones are copied.
+    private static final ClassFile CLASS_FILES = ClassFile.of(
+            ClassFile.ConstantPoolSharingOption.NEW_POOL,
+            ClassFile.StackMapsOption.DROP_STACK_MAPS,
+            ClassFile.DeadCodeOption.KEEP_DEAD_CODE);
+
     private final Map<String, ClassModel> classes = new TreeMap<>();
     /// Of the nest that is being rewritten, by interface; by `Object` for the [#COMBINED] ones.
     private final Map<ClassDesc, LambdaClass> lambdas = new LinkedHashMap<>();
 
     private Desugarer(Map<String, byte[]> classFiles) {
-        classFiles.forEach((name, bytes) -> classes.put(name, LocalVariableStripper.CLASS_FILES.parse(bytes)));
+        classFiles.forEach((name, bytes) -> classes.put(name, CLASS_FILES.parse(bytes)));
     }
 
     /// @param classFiles the classes of a jar, by internal name
-    /// @return the changed and the new classes, by internal name; they have no names of local variables
+    /// @return the changed and the new classes, by internal name
     static Map<String, byte[]> desugar(Map<String, byte[]> classFiles) {
         var desugarer = new Desugarer(classFiles);
         Map<String, byte[]> changed = new TreeMap<>();
@@ -96,7 +102,7 @@ final class Desugarer {
                 method.with(element);
             }
         });
-        return LocalVariableStripper.CLASS_FILES.transformClass(
+        return CLASS_FILES.transformClass(
                 model,
                 ClassTransform.dropping(NestMembersAttribute.class::isInstance)
                         .andThen(methods)

@@ -36,19 +36,17 @@ final class JarCache {
     }
 
     /// Rewrites the jars on all CPUs.
-    ///
-    /// @param name tells this rewrite from others
-    void rewrite(List<Path> jars, String name, Rewrite rewrite) throws IOException {
+    void rewrite(List<Path> jars, Rewrite rewrite) throws IOException {
         try {
-            jars.parallelStream().forEach(jar -> rewrite(jar, name, rewrite));
+            jars.parallelStream().forEach(jar -> rewrite(jar, rewrite));
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private void rewrite(Path jar, String name, Rewrite rewrite) {
+    private void rewrite(Path jar, Rewrite rewrite) {
         try {
-            String key = tools + name + Sha256.of(jar);
+            String key = tools + Sha256.of(jar);
             Path kept = directory.resolve(Sha256.of(key.getBytes(StandardCharsets.UTF_8)));
             used.add(kept);
             if (Files.exists(kept)) {
@@ -58,7 +56,7 @@ final class JarCache {
                 AtomicFiles.write(kept, Files.readAllBytes(jar));
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot %s %s: %s".formatted(name, jar, e), e);
+            throw new UncheckedIOException("Cannot rewrite %s: %s".formatted(jar, e), e);
         }
     }
 

@@ -16,29 +16,28 @@ class JarCacheTest {
     Path temp;
 
     /// Builds two jars, and returns the contents that were not in the cache.
-    private List<String> build(String code, String name, String first, String second) throws IOException {
+    private List<String> build(String code, String first, String second) throws IOException {
         var cache = new JarCache(temp.resolve("cache"), Files.writeString(temp.resolve("code"), code));
         Path one = Files.writeString(temp.resolve("one.jar"), first);
         Path two = Files.writeString(temp.resolve("two.jar"), second);
         List<String> rewritten = new CopyOnWriteArrayList<>();
-        cache.rewrite(List.of(one, two), name, jar -> {
+        cache.rewrite(List.of(one, two), jar -> {
             rewritten.add(Files.readString(jar));
-            Files.writeString(jar, code + name + Files.readString(jar));
+            Files.writeString(jar, code + Files.readString(jar));
         });
         cache.prune();
-        assertThat(one).hasContent(code + name + first);
-        assertThat(two).hasContent(code + name + second);
+        assertThat(one).hasContent(code + first);
+        assertThat(two).hasContent(code + second);
         assertThat(temp.resolve("cache").toFile().list()).hasSize(2);
         return rewritten;
     }
 
     @Test
-    void a_jar_is_rewritten_again_only_if_it_the_rewrite_or_the_code_has_changed() throws IOException {
-        assertThat(build("v1", "pack", "a", "b")).containsExactlyInAnyOrder("a", "b");
-        assertThat(build("v1", "pack", "a", "b")).isEmpty();
-        assertThat(build("v1", "pack", "a", "c")).containsExactly("c");
-        assertThat(build("v1", "trim", "a", "c")).containsExactlyInAnyOrder("a", "c");
-        assertThat(build("v2", "trim", "a", "c")).containsExactlyInAnyOrder("a", "c");
+    void a_jar_is_rewritten_again_only_if_it_or_the_code_has_changed() throws IOException {
+        assertThat(build("v1", "a", "b")).containsExactlyInAnyOrder("a", "b");
+        assertThat(build("v1", "a", "b")).isEmpty();
+        assertThat(build("v1", "a", "c")).containsExactly("c");
+        assertThat(build("v2", "a", "c")).containsExactlyInAnyOrder("a", "c");
     }
 
     @Test
@@ -47,8 +46,10 @@ class JarCacheTest {
         var cache = new JarCache(temp.resolve("cache"), jar);
 
         assertThatIOException()
-                .isThrownBy(() -> cache.rewrite(List.of(jar), "pack", ClassPacker::pack))
-                .withMessageContaining("Cannot pack " + jar);
+                .isThrownBy(() -> cache.rewrite(List.of(jar), _ -> {
+                    throw new IOException("damaged");
+                }))
+                .withMessageContaining("Cannot rewrite " + jar);
         assertThat(temp.resolve("cache")).isEmptyDirectory();
     }
 }
