@@ -9,6 +9,7 @@
   <name>Mycelium :: ipfs :: content</name>
   <description>Files and directories of a node: added, read, and carried as archives. What commands and gateways share.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>wire</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>tar</artifactId></dependency>

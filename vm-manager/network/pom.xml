@@ -11,6 +11,7 @@
   <!-- As in a node: the memory that LoadTest measures depends on the collector, the object headers and the compiler. -->
   <properties><argLine>-Djava.io.tmpdir=${tests.tmp} -XX:+UseSerialGC -XX:+UseCompactObjectHeaders</argLine></properties>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.core</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId></dependency>

@@ -9,6 +9,7 @@
   <name>Mycelium :: containers :: runtime</name>
   <description>Containers on this machine, by runc.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>containers.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>

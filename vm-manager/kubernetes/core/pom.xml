@@ -12,6 +12,7 @@
     <incremental.inputs>../../../docs/kubernetes-fields.md</incremental.inputs>
   </properties>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>component.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.api</artifactId></dependency>

@@ -9,6 +9,7 @@
   <name>Mycelium :: libp2p :: port mapping</name>
   <description>Maps the node's port on its router with PCP, NAT-PMP or UPnP.</description>
   <dependencies>
+    <dependency><groupId>network.mycelium</groupId><artifactId>files</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.api</artifactId></dependency>

@@ -18,6 +18,16 @@ class SharedMechanismsIT {
     }
 
     @Test
+    void one_class_deletes_trees() throws IOException {
+        String walk =
+                "Files\\.walk\\([^;]*(reversed\\(|reverseOrder)[^}]*\\bdelete|postVisitDirectory[^;]*;[^@]*\\bdelete";
+        String recursion = "void (\\w+)\\(Path \\w+\\)[^}]*\\b\\1\\([^}]*\\}\\s*\\}\\s*Files\\.delete";
+
+        // Slots deletes file by file through its Disk, so that tests can cut the power at each step.
+        assertThat(filesWith(walk + "|" + recursion + "|\"rm\", \"-[a-z]*r")).containsExactly("Slots");
+    }
+
+    @Test
     void one_class_reads_protobuf_by_hand() throws IOException {
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");
     }

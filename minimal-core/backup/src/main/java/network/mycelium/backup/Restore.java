@@ -7,7 +7,6 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 
 /// Restores a node home from a backup. Meanwhile the home contains the file [#MARKER]: no node starts there, and the
 /// next restore removes what a crash left and starts over. So a home is restored completely or not at all.
@@ -183,18 +183,9 @@ public final class Restore {
     private void erase() throws IOException {
         for (Path old : list(home)) {
             if (!old.getFileName().toString().equals(MARKER)) {
-                erase(old);
+                FileTrees.delete(old);
             }
         }
-    }
-
-    private static void erase(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            for (Path in : list(path)) {
-                erase(in);
-            }
-        }
-        Files.delete(path);
     }
 
     /// Whether a restore into a home was cut short: what is there is not whole.

@@ -8,6 +8,7 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import network.mycelium.files.FileTrees;
 import network.mycelium.launcher.home.HomeFormat;
 import network.mycelium.launcher.verify.CoreManifest;
 import network.mycelium.repository.RepositoryException;
@@ -26,7 +27,7 @@ public final class Assembler {
     public static void main(String[] args) throws IOException, GeneralSecurityException, RepositoryException {
         Path stage = Path.of(args[0]);
         Path dist = Path.of(args[1]);
-        delete(dist);
+        FileTrees.delete(dist);
         copy(stage.resolve("lib"), dist.resolve("lib"));
         copy(stage.resolve("core"), dist.resolve("core"));
         name(dist, args[4]);
@@ -99,17 +100,6 @@ public final class Assembler {
                 } else {
                     Files.copy(file, target);
                 }
-            }
-        }
-    }
-
-    static void delete(Path folder) throws IOException {
-        if (!Files.exists(folder)) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.toList().reversed()) {
-                Files.delete(file);
             }
         }
     }

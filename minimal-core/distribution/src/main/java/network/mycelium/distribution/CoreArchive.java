@@ -14,6 +14,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.launcher.update.CoreUpdate;
 import network.mycelium.launcher.verify.CoreManifest;
 import network.mycelium.repository.provider.publish.ReleaseKey;
@@ -43,7 +44,8 @@ public final class CoreArchive {
                     out.putNextEntry(entry(work.relativize(file).toString().replace('\\', '/')));
                     Files.copy(file, out);
                 }
-                for (Class<?> part : List.of(CoreUpdate.class, AtomicFiles.class, AtomicFiles.Content.class)) {
+                for (Class<?> part :
+                        List.of(CoreUpdate.class, AtomicFiles.class, AtomicFiles.Content.class, FileTrees.class)) {
                     String name = part.getName().replace('.', '/') + ".class";
                     out.putNextEntry(entry(name));
                     try (InputStream in = part.getClassLoader().getResourceAsStream(name)) {
@@ -52,7 +54,7 @@ public final class CoreArchive {
                 }
             }
         } finally {
-            Assembler.delete(work);
+            FileTrees.delete(work);
         }
     }
 

@@ -53,6 +53,11 @@ public final class Sha256 {
         return finish(digest);
     }
 
+    /// The 32 bytes themselves.
+    public static byte[] bytes(byte[] content) {
+        return start().digest(content);
+    }
+
     /// A digest to be fed piece by piece.
     public static MessageDigest start() {
         try {

@@ -16,6 +16,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.launcher.update.CoreUpdate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,7 +71,8 @@ class CoreUpdateTest {
         main.putValue("Import-Package", "org.osgi.framework");
         var bytes = new ByteArrayOutputStream();
         try (var out = new JarOutputStream(bytes, manifest)) {
-            for (Class<?> part : new Class<?>[] {CoreUpdate.class, AtomicFiles.class, AtomicFiles.Content.class}) {
+            for (Class<?> part :
+                    new Class<?>[] {CoreUpdate.class, AtomicFiles.class, AtomicFiles.Content.class, FileTrees.class}) {
                 String path = part.getName().replace('.', '/') + ".class";
                 out.putNextEntry(new JarEntry(path));
                 try (InputStream in = part.getClassLoader().getResourceAsStream(path)) {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
+import network.mycelium.files.FileTrees;
 import org.apache.felix.framework.Logger;
 import org.apache.felix.framework.cache.BundleArchive;
 import org.apache.felix.framework.cache.BundleCache;
@@ -58,7 +59,7 @@ final class DataAreaCache extends BundleCache {
         } catch (Exception e) {
             try {
                 if (Files.exists(root)) {
-                    ScratchStorage.remove(root);
+                    FileTrees.delete(root);
                 }
             } catch (IOException cleanup) {
                 e.addSuppressed(cleanup);

@@ -5,10 +5,10 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import network.mycelium.files.FileTrees;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.log.NodeLog;
 
@@ -97,18 +97,10 @@ final class ScratchStorage {
             List<Path> older = all.filter(p -> p.getFileName().toString().startsWith(PREFIX) && !p.equals(folder))
                     .toList();
             for (Path old : older) {
-                remove(old);
+                FileTrees.delete(old);
             }
         } catch (IOException e) {
             NodeLog.launcher().log(Level.WARNING, "an old framework storage stays", e);
-        }
-    }
-
-    static void remove(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

@@ -13,8 +13,8 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
@@ -85,7 +85,7 @@ public final class CoreUpdate implements BundleActivator {
 
     private static void unpack(BundleContext context, Path cores, String version) throws IOException {
         Path fresh = cores.resolve(version + ".new");
-        delete(fresh);
+        FileTrees.delete(fresh);
         Enumeration<URL> entries = context.getBundle().findEntries("/", "*", true);
         for (URL entry : Collections.list(entries)) {
             String path = entry.getPath().substring(1);
@@ -102,18 +102,8 @@ public final class CoreUpdate implements BundleActivator {
                 }
             }
         }
-        delete(cores.resolve(version));
+        FileTrees.delete(cores.resolve(version));
         AtomicFiles.move(fresh, cores.resolve(version));
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
-        }
     }
 
     private static void leave(BundleContext context) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.launcher.home.NodeHome;
 import network.mycelium.launcher.log.NodeLog;
 
@@ -151,11 +152,7 @@ public final class CoreChoice {
                     .toList();
         }
         for (Path other : others) {
-            try (Stream<Path> files = Files.walk(other)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(other);
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
+import network.mycelium.files.FileTrees;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.delta.jar.JarDelta;
@@ -33,8 +34,6 @@ import network.mycelium.testkit.Metric;
 /// The class is that of median size. It gets a new method and a reordered constant pool, and the bundle gets a new
 /// version. The peers are the chunks that a node downloads without deltas, and `xdelta3 -9` on the jars.
 public final class DeltaBench {
-    private static final String PACKED = "classes.jar";
-
     private final Path work = Files.createTempDirectory("delta-bench");
     private final RepositoryPublisher publisher = new RepositoryPublisher(work);
     private final List<Metric> rows = new ArrayList<>();
@@ -52,11 +51,7 @@ public final class DeltaBench {
                 bench.measure(Files.readAllBytes(jar));
             }
         } finally {
-            try (Stream<Path> files = Files.walk(bench.work)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(bench.work);
         }
         bench.rows.addAll(List.of(bench.median, bench.creating, bench.applying));
         Metric.print(bench.rows, List.of(args).contains("--json"));
@@ -70,21 +65,14 @@ public final class DeltaBench {
             return;
         }
         Map<String, byte[]> after = new LinkedHashMap<>(before);
-        boolean packed = before.containsKey(PACKED);
-        if (packed) {
-            Map<String, byte[]> classes = TestJars.unzip(before.get(PACKED));
-            changeOneClass(classes);
-            after.put(PACKED, TestJars.zip(classes, TestJars.STORED));
-        } else {
-            changeOneClass(after);
-        }
+        changeOneClass(after);
         manifest.getMainAttributes().putValue("Bundle-Version", "99.0.1");
         var text = new ByteArrayOutputStream();
         manifest.write(text);
         after.put(JarFile.MANIFEST_NAME, text.toByteArray());
         // One writer for both versions, as in a reproducible build.
-        byte[] base = TestJars.zip(before, packed ? 9 : 6);
-        byte[] target = TestJars.zip(after, packed ? 9 : 6);
+        byte[] base = TestJars.zip(before, 6);
+        byte[] target = TestJars.zip(after, 6);
 
         String name = manifest.getMainAttributes().getValue("Bundle-SymbolicName");
         var row = new Metric(

@@ -14,9 +14,9 @@ import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.unpack.LowerLayers;
-import network.mycelium.containers.images.unpack.Trees;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
+import network.mycelium.files.FileTrees;
 import network.mycelium.testing.Seeds;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.Test;
@@ -108,7 +108,7 @@ class FuzzTest {
             if (Files.exists(outside)) {
                 throw new AssertionError("A layer got out: " + HexFormat.of().formatHex(archive));
             }
-            Trees.delete(layer);
+            FileTrees.delete(layer);
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
-import network.mycelium.containers.images.unpack.Trees;
+import network.mycelium.files.FileTrees;
 import network.mycelium.testkit.images.LayoutMaker;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.BeforeEach;
@@ -73,7 +73,7 @@ class HostileImagesTest {
         refused(layout.image(architecture, layer, LayoutMaker.digest(new byte[1])), "says that its layer unpacks to");
         String manifest = layout.image(architecture, layer, LayoutMaker.digest(layer));
         layout.put(LayoutMaker.digest(layer), new byte[layer.length]);
-        Trees.delete(home.resolve("images"));
+        FileTrees.delete(home.resolve("images"));
         refused(manifest, "does not match its digest");
     }
 

@@ -9,7 +9,7 @@ import network.mycelium.containers.runtime.log.LogQuery;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 
 /// Whether containers run on this machine, found out by running one.
 ///
@@ -28,7 +28,7 @@ public record Probe(boolean works, String reason) {
             try (var runtime = new Runtime(own, settings)) {
                 return run(runtime, Files.createDirectories(own.resolve("layer")));
             } finally {
-                Folders.remove(own);
+                FileTrees.delete(own);
             }
         } catch (RuntimeFault | IOException | UnsupportedOperationException e) {
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse(e.toString());

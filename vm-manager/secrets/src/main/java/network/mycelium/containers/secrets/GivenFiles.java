@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import network.mycelium.files.FileTrees;
 
 /// The files that are injected into one container. Those below `/run/` are mounted as directories, each of which is
 /// updated atomically while the container runs. Others are bind-mounted one by one, because their directories contain
@@ -107,6 +108,6 @@ public final class GivenFiles {
 
     /// Of a container that is gone.
     public void remove() throws IOException {
-        VersionedFolder.delete(folder);
+        FileTrees.delete(folder);
     }
 }

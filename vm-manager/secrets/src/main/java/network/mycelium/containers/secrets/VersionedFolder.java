@@ -7,12 +7,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import network.mycelium.files.FileTrees;
 
 /// A directory whose files are replaced atomically: a reader sees one version, even if this process is killed
 /// meanwhile.
@@ -69,7 +69,7 @@ final class VersionedFolder {
         try {
             content.write(version);
         } catch (IOException e) {
-            delete(version);
+            FileTrees.delete(version);
             throw e;
         }
         Path next = folder.resolve(NEXT);
@@ -115,18 +115,7 @@ final class VersionedFolder {
             String name = path.getFileName().toString();
             boolean old = name.startsWith(VERSION) && !path.equals(version);
             if (old || !name.startsWith("..") && !names.contains(name)) {
-                delete(path);
-            }
-        }
-    }
-
-    static void delete(Path path) throws IOException {
-        if (!Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        try (var all = Files.walk(path)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
+                FileTrees.delete(path);
             }
         }
     }

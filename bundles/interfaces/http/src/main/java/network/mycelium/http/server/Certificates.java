@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Clock;
@@ -20,6 +19,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.Sha256;
 import network.mycelium.libp2p.core.pem.PemFiles;
 import network.mycelium.node.health.HealthCheck.Problem;
 import network.mycelium.support.loop.ControlLoop;
@@ -139,8 +139,7 @@ public final class Certificates implements AutoCloseable {
         chainPem = text.toString();
         fingerprint = HexFormat.ofDelimiter(":")
                 .withUpperCase()
-                .formatHex(MessageDigest.getInstance("SHA-256")
-                        .digest(chain.getFirst().getEncoded()));
+                .formatHex(Sha256.bytes(chain.getFirst().getEncoded()));
         return store;
     }
 

@@ -2,11 +2,11 @@ package network.mycelium.component.director.instance;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.component.Directive;
+import network.mycelium.files.Sha256;
 
 /// The settings of an instance, seen as a version: so they are rolled out as versions of components are.
 public final class Revisions {
@@ -16,7 +16,7 @@ public final class Revisions {
 
     /// The version that stands for settings, the same on every node, however many replicas it runs.
     public static String of(Map<String, String> settings) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Sha256.start();
         ReplicaCounts.with(settings, 1).forEach((key, value) -> {
             for (String text : new String[] {key, value}) {
                 byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -26,14 +26,6 @@ public final class Revisions {
             }
         });
         return "0.0.0." + HexFormat.of().formatHex(digest.digest(), 0, BYTES);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
-        }
     }
 
     /// An instance's directive as one of a component of its own, with versions for settings.

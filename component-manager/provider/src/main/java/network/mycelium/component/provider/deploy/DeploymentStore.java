@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.provider.deploy.Deployment.Root;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.files.Sha256;
 import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.Publisher;
@@ -97,7 +97,7 @@ final class DeploymentStore {
             throw new IOException("it has nothing to load");
         }
         Files.delete(key);
-        delete(work);
+        FileTrees.delete(work);
         AtomicFiles.write(repository.resolve("publisher"), id.getBytes(StandardCharsets.UTF_8));
         offer(deployment);
         return deployment;
@@ -148,15 +148,7 @@ final class DeploymentStore {
         for (Path repository : repositories()) {
             if (Files.notExists(repository.resolve(COMMIT))) {
                 withdraw(new Deployment(repository, "", "", List.of()));
-                delete(repository);
-            }
-        }
-    }
-
-    private static void delete(Path tree) throws IOException {
-        try (Stream<Path> files = Files.walk(tree)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                FileTrees.delete(repository);
             }
         }
     }

@@ -7,8 +7,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
@@ -17,6 +15,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.Sha256;
 import network.mycelium.spores.Coordination;
 import network.mycelium.spores.Coordination.View;
 import network.mycelium.spores.CoordinationException;
@@ -123,7 +122,7 @@ public record Backup(long revision, List<KeyValue> keys) {
         byte[] body = snapshot.toBytes();
         var out = new ByteArrayOutputStream(body.length + MAGIC.length + HASH);
         out.writeBytes(MAGIC);
-        out.writeBytes(hash(body));
+        out.writeBytes(Sha256.bytes(body));
         out.writeBytes(body);
         return out.toByteArray();
     }
@@ -139,18 +138,10 @@ public record Backup(long revision, List<KeyValue> keys) {
             hash = in.readNBytes(HASH);
             body = in.readNBytes(MAX_BYTES);
         }
-        if (!Arrays.equals(hash(body), hash)) {
+        if (!Arrays.equals(Sha256.bytes(body), hash)) {
             throw new IOException(file + " is damaged: take another backup");
         }
         var in = new Fields(body);
         return of(in.number(1), in.all(5, KeyCodec::key));
-    }
-
-    private static byte[] hash(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every Java has SHA-256", e);
-        }
     }
 }

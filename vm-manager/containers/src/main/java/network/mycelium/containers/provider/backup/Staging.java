@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 import network.mycelium.files.SteadyFile;
 import network.mycelium.node.backup.BackupPart;
 import network.mycelium.node.command.Sizes;
@@ -96,6 +96,6 @@ record Staging(Path directory) implements Closeable {
 
     @Override
     public void close() throws IOException {
-        Folders.remove(directory);
+        FileTrees.delete(directory);
     }
 }

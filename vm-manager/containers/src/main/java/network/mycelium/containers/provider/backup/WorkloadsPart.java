@@ -27,9 +27,9 @@ import network.mycelium.containers.provider.replicated.ReplicatedCopies;
 import network.mycelium.containers.provider.volume.NetworkBackups;
 import network.mycelium.containers.provider.volume.PinnedVolumes;
 import network.mycelium.containers.provider.volume.Volumes;
-import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.containers.volumes.VolumeInfo;
 import network.mycelium.containers.volumes.VolumeStore;
+import network.mycelium.files.FileTrees;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.node.backup.BackupPart;
 import org.osgi.framework.BundleContext;
@@ -78,7 +78,7 @@ public final class WorkloadsPart implements BackupPart {
         this.scratch = engine.home().resolve("backup");
         this.restoring = Path.of(context.getProperty("mycelium.home"), RESTORING);
         this.network = new NetworkBackups(volumes);
-        Folders.remove(scratch);
+        FileTrees.delete(scratch);
         var owners = new DataOwners(director, states, pinned, identity, engine.node());
         this.missing = new MissingData(volumes, copies, this.disks, owners);
         this.restore = new WorkloadRestore(

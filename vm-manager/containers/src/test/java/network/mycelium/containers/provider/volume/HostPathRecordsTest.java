@@ -22,7 +22,7 @@ import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.containers.provider.deploy.DeploymentDirectives;
 import network.mycelium.containers.provider.volume.network.ElsewhereException;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,7 +129,7 @@ class HostPathRecordsTest {
             volumes().everywhere.accept(deployment);
         }
         // No backup has this directory.
-        Folders.remove(temp.resolve("state/containers"));
+        FileTrees.delete(temp.resolve("state/containers"));
 
         if (waits) {
             assertThatThrownBy(() -> start(all))

@@ -21,10 +21,10 @@ import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.unpack.Compression;
 import network.mycelium.containers.images.unpack.LowerLayers;
-import network.mycelium.containers.images.unpack.Trees;
 import network.mycelium.containers.images.unpack.UnpackRules;
 import network.mycelium.containers.images.unpack.Unpacker;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 
 /// Unpacked layers. Each is a directory that one rename moves into place. A layer has thousands of files, so they are
 /// synced later and together. A reboot may have been a power cut, and discards those that were not. Thread-safe, with
@@ -54,7 +54,7 @@ final class Layers {
         this.synced = home.resolve("layers.synced");
         this.space = space;
         this.rules = rules;
-        Trees.delete(scratch);
+        FileTrees.delete(scratch);
         AtomicFiles.createFolders(synced);
         AtomicFiles.createFolders(folder);
         String privileges = " " + rules.privileges();
@@ -117,7 +117,7 @@ final class Layers {
                 Path tree = folder.resolve(name.replace(NOTE, ""));
                 Path note = folder.resolve(tree.getFileName() + NOTE);
                 if (!Files.exists(note)) {
-                    Trees.delete(tree);
+                    FileTrees.delete(tree);
                 } else if (!Files.exists(tree)) {
                     Files.delete(note);
                 } else if (file.equals(tree)) {
@@ -148,7 +148,7 @@ final class Layers {
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             LOG.log(System.Logger.Level.WARNING, "{0} is damaged, so the layer is unpacked again", note, e);
             Files.delete(note);
-            Trees.delete(tree);
+            FileTrees.delete(tree);
         }
     }
 
@@ -174,7 +174,7 @@ final class Layers {
                 taken[0] += bytes;
             });
         } finally {
-            Trees.delete(own);
+            FileTrees.delete(own);
             space.give(taken[0]);
         }
     }
@@ -210,7 +210,7 @@ final class Layers {
             }
             return layer;
         } catch (IOException | RuntimeException e) {
-            Trees.delete(tree);
+            FileTrees.delete(tree);
             space.give(taken[0]);
             throw e;
         }
@@ -236,7 +236,7 @@ final class Layers {
             Files.deleteIfExists(synced.resolve(note.getFileName()));
             Files.move(layer.folder(), gone);
         }
-        Trees.delete(gone);
+        FileTrees.delete(gone);
         space.give(layer.bytes());
     }
 }

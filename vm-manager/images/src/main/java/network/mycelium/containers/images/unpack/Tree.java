@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.files.FileTrees;
 
 /// The files of one layer while it is unpacked. Names are looked up as by a program whose root is the layer: no link
 /// and no name leads out. Nobody else writes there. Threading: one thread.
@@ -190,7 +191,7 @@ final class Tree {
         if (folders.containsKey(place)) {
             folders.keySet().removeIf(other -> other.equals(place) || other.startsWith(place + "/"));
         }
-        Trees.delete(path(place));
+        FileTrees.delete(path(place));
     }
 
     /// What the layers below have there is gone. What this one has there stays.

@@ -18,6 +18,7 @@ import java.util.zip.GZIPOutputStream;
 import network.mycelium.containers.images.TestLayouts;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.files.FileTrees;
 import network.mycelium.testkit.images.TarMaker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -304,7 +305,7 @@ class UnpackerTest {
                 .entry('5', "a", "", new byte[0], 0, header -> {})
                 .file("a/b", "x")
                 .symlink("up", ".."));
-        Trees.delete(layer);
+        FileTrees.delete(layer);
         assertThat(Files.exists(layer, LinkOption.NOFOLLOW_LINKS)).isFalse();
         assertThat(home.resolve("secret")).exists();
     }

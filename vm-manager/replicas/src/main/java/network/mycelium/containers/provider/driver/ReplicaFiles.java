@@ -20,6 +20,7 @@ import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.containers.secrets.Mounts;
 import network.mycelium.containers.secrets.Tool;
+import network.mycelium.files.FileTrees;
 
 /// The files that the containers of one replica share until it stops: those that resolve names, memory volumes, and
 /// the mount points of subPaths.
@@ -176,6 +177,6 @@ record ReplicaFiles(Path directory) implements AutoCloseable {
                 Mounts.unmount(volume);
             }
         }
-        Folders.remove(directory);
+        FileTrees.delete(directory);
     }
 }

@@ -31,6 +31,7 @@ import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.containers.runtime.supervise.Machine;
+import network.mycelium.files.FileTrees;
 import network.mycelium.support.thread.Uninterruptible;
 
 /// One container that runs once, under `supervisor.sh once`. The supervisor removes the container when its standard
@@ -88,7 +89,7 @@ public final class SingleRun implements AutoCloseable {
     private static void remove(Machine machine, String id) throws IOException, RuntimeFault {
         machine.runc().delete(id);
         machine.cgroups().remove(machine.group(id));
-        Folders.remove(paths(machine, id).state());
+        FileTrees.delete(paths(machine, id).state());
     }
 
     /// Runs the container, as [network.mycelium.containers.run.ContainerRunner#run] describes.

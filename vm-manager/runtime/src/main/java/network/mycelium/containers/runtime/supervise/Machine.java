@@ -22,6 +22,7 @@ import network.mycelium.containers.runtime.Settings;
 import network.mycelium.containers.runtime.Usage;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
 import network.mycelium.containers.runtime.device.Devices;
+import network.mycelium.files.FileTrees;
 
 /// What all containers of a node share: the location of their files and cgroups, and how their supervisors start.
 ///
@@ -124,7 +125,7 @@ public record Machine(
         old.removeIf(log -> living.contains(log.getFileName().toString()));
         old.sort(Comparator.comparingLong(log -> log.toFile().lastModified()));
         for (Path log : old.subList(0, Math.max(0, old.size() - settings.oldLogs()))) {
-            Folders.remove(log);
+            FileTrees.delete(log);
         }
     }
 
@@ -146,7 +147,7 @@ public record Machine(
                 LockSupport.parkNanos(LOOK);
                 dying = endRest();
             }
-            Folders.remove(state);
+            FileTrees.delete(state);
         } catch (IOException e) {
             throw new RuntimeFault("Cannot remove leftover container state in " + state + ": " + e.getMessage(), e);
         }

@@ -12,6 +12,7 @@ import network.mycelium.containers.runtime.namespace.FirstLine;
 import network.mycelium.containers.runtime.namespace.StagedMounts;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.FenceFile;
+import network.mycelium.files.FileTrees;
 import network.mycelium.support.deadline.Polling;
 import network.mycelium.support.deadline.ProcessTimeout;
 import network.mycelium.support.deadline.ProgressDeadline;
@@ -191,8 +192,8 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
         try {
             clear(machine, place, id);
             machine.cgroups().remove(machine.group(id));
-            Folders.remove(place.state());
-            Folders.remove(place.own());
+            FileTrees.delete(place.state());
+            FileTrees.delete(place.own());
         } catch (IOException e) {
             throw new RuntimeFault("Files of " + id + " cannot be removed: " + e, e);
         }

@@ -16,6 +16,7 @@ import network.mycelium.containers.runtime.cgroup.Cgroups;
 import network.mycelium.containers.runtime.device.Devices;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.Limits;
+import network.mycelium.files.FileTrees;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -95,7 +96,7 @@ class SecondVersionTest {
             assertEquals(0, process.waitFor(), said);
             return folder.resolve("guest.gz");
         } finally {
-            Folders.remove(tree);
+            FileTrees.delete(tree);
         }
     }
 

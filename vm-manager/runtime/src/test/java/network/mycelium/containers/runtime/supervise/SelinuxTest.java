@@ -14,6 +14,7 @@ import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.spec.Security;
+import network.mycelium.files.FileTrees;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,7 @@ class SelinuxTest {
     private Optional<Labels> labels(Builder builder) throws Exception {
         ContainerSpec spec = builder.build();
         ContainerPaths place = machine.place(spec.id());
-        Folders.remove(place.state());
+        FileTrees.delete(place.state());
         Folders.secret(place.state());
         selinux.assign(machine, place, spec);
         return place.labels();

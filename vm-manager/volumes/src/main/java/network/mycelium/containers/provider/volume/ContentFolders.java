@@ -3,13 +3,13 @@ package network.mycelium.containers.provider.volume;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.volume.Volumes.End;
 import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.files.FileTrees;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -55,11 +55,7 @@ final class ContentFolders {
     private synchronized void release(String cid) throws IOException {
         if (used.merge(cid, -1, Integer::sum) == 0) {
             used.remove(cid);
-            try (var files = Files.walk(folder.resolve(cid))) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(folder.resolve(cid));
         }
     }
 }

@@ -7,12 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileSearch;
+import network.mycelium.files.FileTrees;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.document.Document;
@@ -98,14 +99,16 @@ record NetworkDirectory(Path path) {
         if (!Files.exists(path)) {
             return;
         }
-        boolean moves = pendingJoin().exists();
-        try (var files = Files.walk(path)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                if (!moves
-                        || !(file.equals(path)
-                                || path.relativize(file).toString().startsWith("audit.log"))) {
-                    Files.delete(file);
+        try {
+            if (pendingJoin().exists()) {
+                for (Path entry : FileSearch.find(path, 1, (file, _) -> !file.equals(path))
+                        .reversed()) {
+                    if (!entry.getFileName().toString().startsWith("audit.log")) {
+                        FileTrees.delete(entry);
+                    }
                 }
+            } else {
+                FileTrees.delete(path);
             }
         } catch (IOException e) {
             throw failure(e);

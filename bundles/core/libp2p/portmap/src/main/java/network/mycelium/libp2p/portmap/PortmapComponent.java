@@ -1,8 +1,6 @@
 package network.mycelium.libp2p.portmap;
 
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import network.mycelium.files.Sha256;
 import network.mycelium.libp2p.AddressManager;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
@@ -96,12 +95,7 @@ public final class PortmapComponent implements CommandGroup, HealthCheck, Metric
     /// The hash of a deterministic signature. Others cannot guess it, and after a crash the node still owns its
     /// mapping.
     private byte[] nonce() {
-        try {
-            return MessageDigest.getInstance("SHA-256")
-                    .digest(envelopes.seal("mycelium-pcp-nonce", new byte[0], new byte[0]));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Sha256.bytes(envelopes.seal("mycelium-pcp-nonce", new byte[0], new byte[0]));
     }
 
     @Override

@@ -1,15 +1,9 @@
 package network.mycelium.capsules.provider.task;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import java.util.stream.Stream;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -52,20 +46,5 @@ public final class ContentTrees {
 
     public static Size measure(ContentStore content, Cid root, long maxBytes) throws IOException {
         return measure(content, content.stat(path(root)), maxBytes);
-    }
-
-    /// Deletes a file or a tree if it exists, without following links.
-    static void delete(Path root) throws IOException {
-        if (Files.isDirectory(root, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> tree = Files.walk(root)) {
-                for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            } catch (UncheckedIOException e) {
-                throw e.getCause();
-            }
-        } else {
-            Files.deleteIfExists(root);
-        }
     }
 }

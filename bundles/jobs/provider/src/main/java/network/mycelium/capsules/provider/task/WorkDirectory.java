@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.files.BackupMarks;
+import network.mycelium.files.FileTrees;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Sizes;
@@ -48,7 +49,7 @@ public final class WorkDirectory {
         this.root = root;
         this.content = content;
         this.clock = clock;
-        ContentTrees.delete(root);
+        FileTrees.delete(root);
         Files.createDirectories(root);
         BackupMarks.never(root);
     }
@@ -60,7 +61,7 @@ public final class WorkDirectory {
 
     public void delete(Path path) {
         try {
-            ContentTrees.delete(path);
+            FileTrees.delete(path);
         } catch (IOException e) {
             LOG.log(Level.WARNING, "{0} stays until the next start: {1}", path, e.toString());
         }

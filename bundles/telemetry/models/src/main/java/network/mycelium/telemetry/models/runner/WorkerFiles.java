@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
 import network.mycelium.files.BackupMarks;
+import network.mycelium.files.FileTrees;
 import network.mycelium.support.sandbox.Sandbox;
 
 /// The classes and native libraries that workers load. They are unpacked from the verified jar when the first worker
@@ -43,7 +43,7 @@ public final class WorkerFiles implements AutoCloseable {
         this.store = store;
         this.ownClasses = ownClasses;
         this.platform = platform;
-        delete(root);
+        FileTrees.delete(root);
     }
 
     /// The runtime's name for a system, such as `linux-x64`.
@@ -93,7 +93,7 @@ public final class WorkerFiles implements AutoCloseable {
         Path jar = temporaryFile();
         try {
             store.copyTo(jar, search);
-            delete(directory);
+            FileTrees.delete(directory);
             Files.createDirectories(directory.resolve("tmp"));
             try (var classes =
                     new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(directory.resolve(CLASSES))))) {
@@ -149,18 +149,8 @@ public final class WorkerFiles implements AutoCloseable {
         Files.copy(in, file);
     }
 
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> paths = Files.walk(directory)) {
-                for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(path);
-                }
-            }
-        }
-    }
-
     @Override
     public void close() throws IOException {
-        delete(root);
+        FileTrees.delete(root);
     }
 }

@@ -2,9 +2,7 @@ package network.mycelium.kubernetes.core.workload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import network.mycelium.files.Sha256;
 import network.mycelium.kubernetes.core.object.Kind;
 import network.mycelium.kubernetes.core.object.ObjectKey;
 
@@ -64,12 +62,6 @@ public final class NativeNames {
 
     /// The first hexadecimal digits of a text's SHA-256.
     public static String hash(Object text, int digits) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(text.toString().getBytes(UTF_8));
-            return HexFormat.of().formatHex(digest).substring(0, digits);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        return Sha256.of(text.toString().getBytes(UTF_8)).substring(0, digits);
     }
 }

@@ -18,6 +18,7 @@ import network.mycelium.containers.provider.machine.StoredDisk.Lineage;
 import network.mycelium.containers.provider.machine.StoredDisk.State;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.files.SparseFiles;
 import network.mycelium.files.SteadyFile;
 import network.mycelium.support.deadline.ProgressDeadline;
@@ -201,7 +202,7 @@ final class MachineDisks {
     private void remove(StoredDisk disk) throws IOException {
         Path doomed = AtomicFiles.temporary(disk.folder().getParent());
         AtomicFiles.move(disk.folder(), doomed);
-        Folders.remove(doomed);
+        FileTrees.delete(doomed);
         changed.run();
     }
 
@@ -222,7 +223,7 @@ final class MachineDisks {
         }
         for (Path entry : Folders.within(home.resolve(machine))) {
             if (AtomicFiles.isTemporary(entry)) {
-                Folders.remove(entry);
+                FileTrees.delete(entry);
             }
         }
     }
@@ -236,7 +237,7 @@ final class MachineDisks {
         point(machine, primary(machine).filter(primary -> !primary.folder().equals(disk.folder())));
         remove(disk);
         if (all(machine).isEmpty()) {
-            Folders.remove(home.resolve(machine));
+            FileTrees.delete(home.resolve(machine));
         }
     }
 

@@ -31,7 +31,7 @@ import network.mycelium.containers.provider.machine.NodeDevices.Attachment;
 import network.mycelium.containers.provider.machine.StoredDisk.Lineage;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.spec.Builder;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.ram.Replication;
@@ -128,7 +128,7 @@ public final class MachineEngine implements Host {
     @Deactivate
     public synchronized void deactivate() throws IOException {
         if (machines != null && launches.isEmpty() && !engine.leavesContainers()) {
-            Folders.remove(sockets());
+            FileTrees.delete(sockets());
         }
     }
 
@@ -202,7 +202,7 @@ public final class MachineEngine implements Host {
         restorations.remove(spec.name(), next);
         try {
             disks.store().abandon(next.disk());
-            Folders.remove(suspended(spec));
+            FileTrees.delete(suspended(spec));
         } catch (IOException e) {
             LOG.log(Level.WARNING, "Temporary files of {0} were not removed: {1}", spec.name(), e.getMessage());
         }
@@ -257,7 +257,7 @@ public final class MachineEngine implements Host {
     public void suspend(Machine machine) throws IOException {
         MachineSpec spec = machine.spec();
         StoredDisk disk = disks.primary(spec.name());
-        Folders.remove(suspended(spec));
+        FileTrees.delete(suspended(spec));
         restorations.put(spec.name(), new Restoration(machine.suspend(suspended(spec)), disk));
     }
 

@@ -13,6 +13,7 @@ import network.mycelium.containers.machines.qemu.Snapshot;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 
 /// Snapshots of virtual machines on this node's disk. They stand beside their machine's disk, and go with it.
 ///
@@ -82,7 +83,7 @@ public final class MachineSnapshots {
         // What a process that died has left.
         for (Path half : Folders.within(folder.getParent())) {
             if (Snapshot.isUnfinished(half)) {
-                Folders.remove(half);
+                FileTrees.delete(half);
             }
         }
         long used = 0;

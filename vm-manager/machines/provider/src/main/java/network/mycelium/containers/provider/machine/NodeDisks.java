@@ -29,8 +29,8 @@ import network.mycelium.containers.machines.qemu.spec.Hardware;
 import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.directive.Directed;
-import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.ram.GuestDisk;
 import network.mycelium.support.deadline.ProgressDeadline;
 import org.osgi.service.component.annotations.Activate;
@@ -221,7 +221,7 @@ public final class NodeDisks {
             }
             send(name.isEmpty() ? base : DiskSet.NO_IMAGE, frozen, "", out);
         } finally {
-            Folders.remove(frozen);
+            FileTrees.delete(frozen);
         }
     }
 

@@ -30,7 +30,7 @@ import network.mycelium.containers.runtime.Runtime;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 import network.mycelium.ram.GuestHost;
 import network.mycelium.ram.Standby;
 import network.mycelium.support.thread.Uninterruptible;
@@ -181,7 +181,7 @@ public final class Machines implements GuestHost {
         if (runtime.containers().stream().anyMatch(other -> other.id().equals(spec.name()))) {
             throw new IOException("A container or VM named " + spec.name() + " already exists");
         }
-        Folders.remove(sockets.folder());
+        FileTrees.delete(sockets.folder());
         Files.createDirectories(sockets.folder());
         if (waits) {
             Files.createFile(sockets.waiting());
@@ -211,7 +211,7 @@ public final class Machines implements GuestHost {
             Uninterruptible.cleanUp(() -> {
                 devices.close();
                 devices.remove();
-                Folders.remove(sockets.folder());
+                FileTrees.delete(sockets.folder());
             });
             throw new IOException(e.getMessage(), e);
         }

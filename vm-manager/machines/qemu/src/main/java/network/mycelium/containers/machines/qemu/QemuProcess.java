@@ -14,7 +14,7 @@ import network.mycelium.containers.machines.qemu.spec.Sockets;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.log.LogQuery;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 import network.mycelium.support.thread.Uninterruptible;
 
 /// A QEMU in its container, with what its node has of it. Whatever the guest does, each call ends in time. Thread-safe.
@@ -173,7 +173,7 @@ final class QemuProcess {
                 throw new IOException(e.getMessage(), e);
             }
             devices.remove();
-            Folders.remove(sockets.folder());
+            FileTrees.delete(sockets.folder());
         });
     }
 

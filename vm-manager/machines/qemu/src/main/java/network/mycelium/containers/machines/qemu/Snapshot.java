@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
-import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.files.SparseFiles;
 import network.mycelium.files.SteadyFile;
 import network.mycelium.node.command.Json;
@@ -57,7 +57,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
             throw new IOException("The path " + folder + " already exists");
         }
         Path unfinished = unfinished(folder);
-        Folders.remove(unfinished);
+        FileTrees.delete(unfinished);
         AtomicFiles.createFolders(unfinished);
         try {
             Path memory = unfinished.resolve(MEMORY);
@@ -88,7 +88,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
             AtomicFiles.move(unfinished, folder);
             return read(folder);
         } finally {
-            Folders.remove(unfinished);
+            FileTrees.delete(unfinished);
         }
     }
 
@@ -153,9 +153,9 @@ public record Snapshot(Path folder, Description description, Instant taken, long
     /// Deletes one, also if it cannot be read. Nobody ever finds half of it.
     public static void delete(Path folder) throws IOException {
         Path unfinished = unfinished(folder);
-        Folders.remove(unfinished);
+        FileTrees.delete(unfinished);
         AtomicFiles.move(folder, unfinished);
-        Folders.remove(unfinished);
+        FileTrees.delete(unfinished);
     }
 
     Machine restore(Machines machines) throws IOException {

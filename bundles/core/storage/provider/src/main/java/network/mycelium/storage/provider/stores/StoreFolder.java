@@ -12,6 +12,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.files.FileTrees;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.StorageFullException;
 import network.mycelium.storage.provider.disk.Failures;
@@ -201,11 +202,7 @@ record StoreFolder(Path root, String bundle, String name) {
 
     private static void erase(Path folder) throws IOException {
         if (Files.isDirectory(folder)) {
-            try (Stream<Path> files = Files.walk(folder)) {
-                for (Path file : files.toList().reversed()) {
-                    Files.delete(file);
-                }
-            }
+            FileTrees.delete(folder);
             AtomicFiles.sync(folder.getParent());
         }
     }

@@ -20,6 +20,7 @@ import network.mycelium.containers.runtime.Settings;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 import network.mycelium.files.Sha256;
 
 /// Finds the boot files of VMs in container images. As in KubeVirt, the image's directory `/disk` has one disk, raw or
@@ -93,7 +94,7 @@ public record MachineImages(Path folder, Settings settings, long largest) {
     /// In a cell, where a hostile image finds nothing to open.
     private void convert(Path disk, Path raw) throws IOException {
         Path work = Files.createDirectories(folder).resolve("unfinished");
-        Folders.remove(work);
+        FileTrees.delete(work);
         Path out = Files.createDirectories(work.resolve("out"));
         try {
             QemuSandbox.Result result = QemuSandbox.run(
@@ -109,7 +110,7 @@ public record MachineImages(Path folder, Settings settings, long largest) {
             }
             Files.move(out.resolve("disk"), raw, StandardCopyOption.ATOMIC_MOVE);
         } finally {
-            Folders.remove(work);
+            FileTrees.delete(work);
         }
     }
 

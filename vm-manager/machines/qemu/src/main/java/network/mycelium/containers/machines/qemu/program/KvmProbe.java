@@ -12,7 +12,7 @@ import java.util.List;
 import network.mycelium.containers.runtime.Settings;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 
 /// Starts the smallest system, as machines are started. KVM may be there, and yet fail at the first page table or
 /// interrupt, as in some virtual machines.
@@ -55,7 +55,7 @@ record KvmProbe(Path folder, Settings settings) {
                     ? accelerated
                     : translating;
         } finally {
-            Folders.remove(folder);
+            FileTrees.delete(folder);
         }
     }
 
@@ -67,7 +67,7 @@ record KvmProbe(Path folder, Settings settings) {
                         .formatted(model, qemu.accelerator(), result.lastLine()));
             }
         } finally {
-            Folders.remove(folder);
+            FileTrees.delete(folder);
         }
     }
 

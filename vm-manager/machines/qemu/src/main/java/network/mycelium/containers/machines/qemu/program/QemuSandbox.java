@@ -17,7 +17,7 @@ import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.spec.Security;
-import network.mycelium.containers.runtime.supervise.Folders;
+import network.mycelium.files.FileTrees;
 
 /// Runs QEMU's programs in containers that see only the host's programs and the files that they are given. An attacker
 /// who escapes a guest, or exploits a program with a hostile image, has no privileges and no network there.
@@ -64,7 +64,7 @@ public final class QemuSandbox {
         } catch (RuntimeFault e) {
             throw new IOException(e.getMessage().replace("cell cannot be started: ", ""), e);
         } finally {
-            Folders.remove(folder);
+            FileTrees.delete(folder);
         }
     }
 }

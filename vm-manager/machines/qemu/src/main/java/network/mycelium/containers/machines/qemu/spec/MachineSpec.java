@@ -1,13 +1,12 @@
 package network.mycelium.containers.machines.qemu.spec;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mycelium.containers.machines.qemu.seed.CloudInit;
+import network.mycelium.files.Sha256;
 
 /// A virtual machine as it is to be, in words that all nodes understand alike. Checked when it is made; immutable.
 ///
@@ -84,12 +83,8 @@ public record MachineSpec(
 
     /// Of its network card: made of its name, so that it is the same wherever the machine runs.
     public String mac() {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(name.getBytes(StandardCharsets.UTF_8));
-            // Locally administered, and of one machine.
-            return "02:" + HexFormat.ofDelimiter(":").formatHex(digest, 0, 5);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
+        byte[] digest = Sha256.bytes(name.getBytes(StandardCharsets.UTF_8));
+        // Locally administered, and of one machine.
+        return "02:" + HexFormat.ofDelimiter(":").formatHex(digest, 0, 5);
     }
 }
