@@ -28,6 +28,12 @@ class SharedMechanismsIT {
     }
 
     @Test
+    void one_class_speaks_the_websocket_wire_format() throws IOException {
+        assertThat(filesWith("258EAFA5|\\b(PONG = (10|0x0?[aA])|CONTINUATION = 0)\\b"))
+                .containsExactly("WebSocketCodec");
+    }
+
+    @Test
     void one_class_reads_protobuf_by_hand() throws IOException {
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");
     }

@@ -6,8 +6,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
@@ -15,11 +13,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
+import network.mycelium.support.websocket.WebSocketCodec;
 
 /// The opening handshake of RFC 6455, section 4. It negotiates no extension and no subprotocol.
 final class HttpUpgrade {
     static final int MAX_HEAD = 8192;
-    private static final String GUID = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9+/]{22}==");
     private static final String UPGRADE = "Upgrade: websocket\r\nConnection: Upgrade\r\n";
     private static final int END_OF_HEAD = 0x0d0a0d0a;
@@ -58,7 +56,7 @@ final class HttpUpgrade {
                     .formatted(status));
         }
         if (!response.upgrades()
-                || !response.header("sec-websocket-accept").equals(accept(key))
+                || !response.header("sec-websocket-accept").equals(WebSocketCodec.acceptance(key))
                 || !response.header("sec-websocket-extensions").isEmpty()) {
             throw new ProtocolException("the server's WebSocket handshake is invalid");
         }
@@ -85,17 +83,9 @@ final class HttpUpgrade {
         }
         send(
                 out,
-                "HTTP/1.1 101 Switching Protocols\r\n" + UPGRADE + "Sec-WebSocket-Accept: " + accept(key) + "\r\n\r\n");
+                "HTTP/1.1 101 Switching Protocols\r\n" + UPGRADE + "Sec-WebSocket-Accept: "
+                        + WebSocketCodec.acceptance(key) + "\r\n\r\n");
         return request;
-    }
-
-    private static String accept(String key) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-1").digest((key + GUID).getBytes(StandardCharsets.US_ASCII));
-            return Base64.getEncoder().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-1 is not available", e);
-        }
     }
 
     private static void send(OutputStream out, String text) throws IOException {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.zip.Adler32;
 import java.util.zip.Deflater;
+import network.mycelium.support.websocket.WebSocketCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,7 +38,7 @@ class FramesTest {
 
     @Test
     void the_handshake_and_the_dictionary_have_the_values_of_their_specifications() {
-        assertThat(WebSocket.acceptance("dGhlIHNhbXBsZSBub25jZQ==")).isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
+        assertThat(WebSocketCodec.acceptance("dGhlIHNhbXBsZSBub25jZQ==")).isEqualTo("s3pPLMBiTxaQ9kYGzzhZRbK+xOo=");
         var checksum = new Adler32();
         checksum.update(SpdyHeaders.dictionary());
         assertThat(checksum.getValue()).isEqualTo(0xe3c6a7c2L);
@@ -67,7 +68,7 @@ class FramesTest {
             assertThat(HEX.formatHex(sent.toByteArray())).isEqualTo(form.getValue() + "00".repeat(form.getKey()));
         }
         sent.reset();
-        socket.close(WebSocket.NORMAL_CLOSURE);
+        socket.close(WebSocketCodec.NORMAL_CLOSURE);
         socket.heartbeat();
         assertThatThrownBy(() -> socket.send(new byte[1], new byte[0], 0, 0)).isInstanceOf(IOException.class);
         assertThat(HEX.formatHex(sent.toByteArray())).isEqualTo("880203e8");

@@ -7,6 +7,7 @@ import java.lang.System.Logger.Level;
 import network.mycelium.https.Exchange;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.stream.WebSocket;
+import network.mycelium.support.websocket.WebSocketCodec;
 
 /// The WebSocket of a watch, which some client libraries prefer to the plain stream. Each event is one text message.
 final class WatchSocket implements Closeable {
@@ -25,7 +26,7 @@ final class WatchSocket implements Closeable {
         Exchange exchange = request.exchange();
         exchange.addHeader("Connection", "Upgrade");
         exchange.addHeader("Upgrade", "websocket");
-        exchange.addHeader("Sec-WebSocket-Accept", WebSocket.acceptance(key));
+        exchange.addHeader("Sec-WebSocket-Accept", WebSocketCodec.acceptance(key));
         Exchange.Upgraded upgraded = exchange.upgrade();
         socket = new WebSocket(upgraded.in(), upgraded.out());
         // It ends with the connection, which the listener closes after the request.
@@ -37,7 +38,7 @@ final class WatchSocket implements Closeable {
             while (socket.next()) {
                 LOG.log(Level.DEBUG, "ignored a message from a watcher");
             }
-            socket.close(WebSocket.NORMAL_CLOSURE);
+            socket.close(WebSocketCodec.NORMAL_CLOSURE);
         } catch (IOException e) {
             LOG.log(Level.DEBUG, "a watcher has gone: {0}", e.toString());
         }
@@ -57,6 +58,6 @@ final class WatchSocket implements Closeable {
         synchronized (this) {
             closed = true;
         }
-        socket.close(WebSocket.NORMAL_CLOSURE);
+        socket.close(WebSocketCodec.NORMAL_CLOSURE);
     }
 }

@@ -17,6 +17,7 @@ import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.stream.WebSocket;
 import network.mycelium.node.login.LoginPlace.Screen;
+import network.mycelium.support.websocket.WebSocketCodec;
 
 /// One exec or attach over a WebSocket. The first byte of each message is its channel.
 final class CommandSession {
@@ -74,7 +75,7 @@ final class CommandSession {
         Thread reader = Thread.ofVirtual().name("kubernetes-exec").start(this::read);
         try {
             send(STATUS, execute(program, outcomes).toBytes());
-            socket.close(WebSocket.NORMAL_CLOSURE);
+            socket.close(WebSocketCodec.NORMAL_CLOSURE);
             // Closing a connection with unread input resets it, and the client could lose the status.
             reader.join(CLOSE_TIMEOUT);
         } finally {
@@ -150,10 +151,10 @@ final class CommandSession {
                     input.close();
                 }
             }
-            return WebSocket.NORMAL_CLOSURE;
+            return WebSocketCodec.NORMAL_CLOSURE;
         } catch (ProtocolException e) {
             LOG.log(Level.DEBUG, "an exec ends: {0}", e.getMessage());
-            return WebSocket.PROTOCOL_ERROR;
+            return WebSocketCodec.PROTOCOL_ERROR;
         }
     }
 

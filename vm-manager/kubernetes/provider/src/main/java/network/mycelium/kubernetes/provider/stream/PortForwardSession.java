@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import network.mycelium.containers.ReplicaHandle;
 import network.mycelium.kubernetes.core.stream.SpdyConnection;
 import network.mycelium.kubernetes.core.stream.WebSocket;
+import network.mycelium.support.websocket.WebSocketCodec;
 
 /// One `kubectl port-forward`. For each TCP connection the client opens an error stream and then a data stream, with
 /// the same request ID.
@@ -42,9 +43,9 @@ final class PortForwardSession implements SpdyConnection.Listener {
     void run() throws IOException {
         try (client) {
             client.read(this);
-            socket.close(WebSocket.NORMAL_CLOSURE);
+            socket.close(WebSocketCodec.NORMAL_CLOSURE);
         } catch (ProtocolException e) {
-            socket.close(WebSocket.PROTOCOL_ERROR);
+            socket.close(WebSocketCodec.PROTOCOL_ERROR);
             throw e;
         } finally {
             connections.values().forEach(ForwardedConnection::cancel);

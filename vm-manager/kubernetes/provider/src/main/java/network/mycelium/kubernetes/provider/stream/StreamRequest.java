@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import network.mycelium.https.Exchange;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.kubernetes.core.stream.WebSocket;
+import network.mycelium.support.websocket.WebSocketCodec;
 
 /// The query and the WebSocket handshake of a request. An invalid one is refused with BadRequest.
 record StreamRequest(Exchange exchange) {
@@ -52,7 +53,7 @@ record StreamRequest(Exchange exchange) {
         }
         exchange.addHeader("Upgrade", "websocket");
         exchange.addHeader("Connection", "Upgrade");
-        exchange.addHeader("Sec-WebSocket-Accept", WebSocket.acceptance(keys.getFirst()));
+        exchange.addHeader("Sec-WebSocket-Accept", WebSocketCodec.acceptance(keys.getFirst()));
         exchange.addHeader("Sec-WebSocket-Protocol", protocol.get());
         Exchange.Upgraded connection = exchange.upgrade();
         return new WebSocket(connection.in(), connection.out());
