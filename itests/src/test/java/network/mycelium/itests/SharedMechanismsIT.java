@@ -34,6 +34,11 @@ class SharedMechanismsIT {
     }
 
     @Test
+    void one_class_parses_json() throws IOException {
+        assertThat(filesWith("case '\\{' ->|case '\"', '\\\\\\\\', '/'")).containsExactly("JsonText");
+    }
+
+    @Test
     void one_class_reads_protobuf_by_hand() throws IOException {
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");
     }

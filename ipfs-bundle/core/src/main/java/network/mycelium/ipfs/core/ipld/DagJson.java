@@ -21,6 +21,7 @@ import network.mycelium.ipfs.core.ipld.Ipld.Null;
 import network.mycelium.ipfs.core.ipld.Ipld.Real;
 import network.mycelium.ipfs.core.ipld.Ipld.Text;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.node.command.JsonText;
 
 /// JSON with links and bytes (ipld: dag-json): `{"/": "CID"}` and `{"/": {"bytes": "BASE64"}}`. Written in one form,
 /// with keys by their bytes and no spaces; read with spaces too.
@@ -150,164 +151,56 @@ public final class DagJson {
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("Invalid dag-json: it is not UTF-8", e);
         }
-        var in = new Input(text);
-        Ipld value = in.value(0);
-        if (in.peek() != Input.END) {
-            throw in.wrong("unexpected data after the value");
+        try {
+            return ipld(JsonText.parse(
+                    text, new JsonText.Options().maxDepth(DagCbor.MAX_DEPTH).numbers(DagJson::number)));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("Invalid dag-json: " + e.getMessage(), e);
         }
-        return value;
     }
 
-    private static final class Input {
-        static final char END = '\uffff';
-
-        private final String text;
-        private int at;
-
-        Input(String text) {
-            this.text = text;
+    private static Ipld number(String digits) {
+        if (digits.length() > MAX_DIGITS) {
+            throw new IllegalArgumentException("a number has more than %d digits".formatted(MAX_DIGITS));
         }
+        return digits.matches("-?[0-9]+") ? new Int(new BigInteger(digits)) : new Real(Double.parseDouble(digits));
+    }
 
-        IllegalArgumentException wrong(String what) {
-            return new IllegalArgumentException("Invalid dag-json at character %d: %s".formatted(at, what));
-        }
-
-        /// The next one that is no space.
-        char peek() {
-            while (at < text.length() && " \t\r\n".indexOf(text.charAt(at)) >= 0) {
-                at++;
-            }
-            return at < text.length() ? text.charAt(at) : END;
-        }
-
-        private void expect(String word) {
-            if (!text.startsWith(word, at)) {
-                throw wrong("%s is missing".formatted(word));
-            }
-            at += word.length();
-        }
-
-        Ipld value(int depth) {
-            if (depth > DagCbor.MAX_DEPTH) {
-                throw wrong("values are nested more than %d deep".formatted(DagCbor.MAX_DEPTH));
-            }
-            return switch (peek()) {
-                case 'n' -> word("null", new Null());
-                case 't' -> word("true", new Bool(true));
-                case 'f' -> word("false", new Bool(false));
-                case '"' -> new Text(string());
-                case '[' -> items(depth);
-                case '{' -> special(fields(depth));
-                default -> number();
-            };
-        }
-
-        private Ipld word(String word, Ipld value) {
-            expect(word);
-            return value;
-        }
-
-        private Ipld number() {
-            int start = at;
-            while (at < text.length() && "+-0123456789.eE".indexOf(text.charAt(at)) >= 0) {
-                at++;
-            }
-            String digits = text.substring(start, at);
-            if (digits.length() > MAX_DIGITS || !digits.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?")) {
-                throw wrong("expected a value");
-            }
-            return digits.matches("-?[0-9]+") ? new Int(new BigInteger(digits)) : new Real(Double.parseDouble(digits));
-        }
-
-        private String string() {
-            expect("\"");
-            var out = new StringBuilder();
-            while (true) {
-                if (at >= text.length()) {
-                    throw wrong("a string is not terminated");
+    /// Loops, because streams would take far more of the stack for each level.
+    private static Ipld ipld(Object json) {
+        return switch (json) {
+            case null -> new Null();
+            case Boolean value -> new Bool(value);
+            case String text -> new Text(text);
+            case List<?> list -> {
+                List<Ipld> items = new ArrayList<>();
+                for (Object item : list) {
+                    items.add(ipld(item));
                 }
-                char c = text.charAt(at++);
-                if (c == '"') {
-                    return out.toString();
-                }
-                if (c < ' ') {
-                    throw wrong("a string has a control character");
-                }
-                out.append(c == '\\' ? escaped() : c);
+                yield new Items(items);
             }
-        }
-
-        private char escaped() {
-            char c = at < text.length() ? text.charAt(at++) : END;
-            return switch (c) {
-                case '"', '\\', '/' -> c;
-                case 'b' -> '\b';
-                case 'f' -> '\f';
-                case 'n' -> '\n';
-                case 'r' -> '\r';
-                case 't' -> '\t';
-                case 'u' -> {
-                    String code = text.substring(at, Math.min(at + 4, text.length()));
-                    if (!code.matches("[0-9a-fA-F]{4}")) {
-                        throw wrong("\\u requires four digits");
-                    }
-                    at += 4;
-                    yield (char) Integer.parseInt(code, 16);
+            case Map<?, ?> map -> {
+                Map<String, Ipld> fields = new LinkedHashMap<>();
+                for (Map.Entry<?, ?> field : map.entrySet()) {
+                    fields.put((String) field.getKey(), ipld(field.getValue()));
                 }
-                default -> throw wrong("invalid escape \\" + c);
-            };
-        }
-
-        private Ipld items(int depth) {
-            expect("[");
-            List<Ipld> items = new ArrayList<>();
-            if (peek() != ']') {
-                items.add(value(depth + 1));
-                while (peek() == ',') {
-                    at++;
-                    items.add(value(depth + 1));
-                }
+                yield special(fields);
             }
-            expect("]");
-            return new Items(items);
-        }
+            default -> (Ipld) json;
+        };
+    }
 
-        private Map<String, Ipld> fields(int depth) {
-            expect("{");
-            Map<String, Ipld> fields = new LinkedHashMap<>();
-            if (peek() != '}') {
-                field(fields, depth);
-                while (peek() == ',') {
-                    at++;
-                    field(fields, depth);
-                }
-            }
-            expect("}");
-            return fields;
+    /// Links and bytes look like maps.
+    private static Ipld special(Map<String, Ipld> fields) {
+        if (fields.size() != 1 || !fields.containsKey(SLASH)) {
+            return new Fields(fields);
         }
-
-        private void field(Map<String, Ipld> fields, int depth) {
-            peek();
-            String key = string();
-            peek();
-            expect(":");
-            if (fields.put(key, value(depth + 1)) != null) {
-                throw wrong("duplicate key %s".formatted(key));
-            }
-        }
-
-        /// Links and bytes look like maps.
-        private Ipld special(Map<String, Ipld> fields) {
-            if (fields.size() != 1 || !fields.containsKey(SLASH)) {
-                return new Fields(fields);
-            }
-            return switch (fields.get(SLASH)) {
-                case Text(String cid) -> new Link(Cid.parse(cid));
-                case Fields(Map<String, Ipld> inner)
-                when inner.size() == 1 && inner.get(BYTES) instanceof Text(String base64) ->
-                    new Bytes(Base64.getDecoder().decode(base64));
-                default -> throw wrong("the key / is reserved for links and bytes");
-            };
-        }
+        return switch (fields.get(SLASH)) {
+            case Text(String cid) -> new Link(Cid.parse(cid));
+            case Fields(Map<String, Ipld> inner)
+            when inner.size() == 1 && inner.get(BYTES) instanceof Text(String base64) ->
+                new Bytes(Base64.getDecoder().decode(base64));
+            default -> throw new IllegalArgumentException("the key / is reserved for links and bytes");
+        };
     }
 }

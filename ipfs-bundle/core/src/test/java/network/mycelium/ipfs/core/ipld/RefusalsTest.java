@@ -77,7 +77,7 @@ class RefusalsTest {
         Arrays.fill(deep, (byte) 0x81);
         assertThatThrownBy(() -> DagCbor.decode(deep)).hasMessageContaining("nested more than");
         Arrays.fill(deep, (byte) '[');
-        assertThatThrownBy(() -> DagJson.decode(deep)).hasMessageContaining("nested more than");
+        assertThatThrownBy(() -> DagJson.decode(deep)).hasMessageContaining("nested deeper than 1000");
     }
 
     @Test

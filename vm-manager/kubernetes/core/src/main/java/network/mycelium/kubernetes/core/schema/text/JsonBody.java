@@ -1,33 +1,16 @@
 package network.mycelium.kubernetes.core.schema.text;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.node.command.JsonText;
 
-/// Reads the JSON of a request. Unlike [JsonText], it limits the number of values and accepts a name twice.
+/// Reads the JSON of a request. It limits the number of values and accepts a name twice.
 public final class JsonBody {
     /// Each value takes far more memory than text. No object that can be stored has as many.
     public static final int MAX_VALUES = 200_000;
 
     private static final int MAX_DUPLICATES = 100;
     private static final int MAX_PATH = 256;
-
-    /// An object or a list that the scan is in.
-    private static final class Level {
-        /// Where the latest member with each name starts and ends; null in a list.
-        private final Map<String, int[]> members;
-
-        private String name;
-        private int index;
-
-        Level(boolean isObject) {
-            members = isObject ? new HashMap<>() : null;
-        }
-    }
 
     private JsonBody() {}
 
@@ -38,14 +21,12 @@ public final class JsonBody {
         if (text.length() > MAX_VALUES && countValues(text) > MAX_VALUES) {
             throw new IllegalArgumentException("the body has more than %d values".formatted(MAX_VALUES));
         }
-        try {
-            return JsonObject.freeze(JsonText.parse(text));
-        } catch (IllegalArgumentException e) {
-            if (!JsonText.isValue(text)) {
-                throw e;
-            }
-            return JsonObject.freeze(JsonText.parse(withoutDuplicates(text, duplicates)));
-        }
+        return JsonObject.freeze(JsonText.parse(text, new JsonText.Options().duplicates(path -> {
+                    if (duplicates.size() < MAX_DUPLICATES) {
+                        duplicates.add(path.subSequence(0, Math.min(path.length(), MAX_PATH))
+                                .toString());
+                    }
+                })));
     }
 
     /// An upper estimate, without parsing.
@@ -82,43 +63,5 @@ public final class JsonBody {
             at += text.charAt(at) == '\\' ? 2 : 1;
         }
         return at + 1;
-    }
-
-    /// Overwrites each member of valid JSON with spaces if a later one has its name.
-    private static String withoutDuplicates(String text, List<String> duplicates) {
-        char[] result = text.toCharArray();
-        List<Level> levels = new ArrayList<>();
-        for (int at = 0; at < text.length(); at = next(text, at)) {
-            char c = text.charAt(at);
-            Level level = levels.isEmpty() ? null : levels.getLast();
-            if (c == '{' || c == '[') {
-                levels.add(new Level(c == '{'));
-            } else if (c == '}' || c == ']') {
-                levels.removeLast();
-            } else if (c == ',' && level.members == null) {
-                level.index++;
-            } else if (c == ',') {
-                level.members.get(level.name)[1] = at + 1;
-                level.name = null;
-            } else if (c == '"' && level.members != null && level.name == null) {
-                level.name = (String) JsonText.parse(text.substring(at, next(text, at)));
-                int[] earlier = level.members.put(level.name, new int[] {at, at});
-                if (earlier != null) {
-                    Arrays.fill(result, earlier[0], earlier[1], ' ');
-                    if (duplicates.size() < MAX_DUPLICATES) {
-                        duplicates.add(path(levels));
-                    }
-                }
-            }
-        }
-        return new String(result);
-    }
-
-    private static String path(List<Level> levels) {
-        var path = new StringBuilder();
-        for (Level level : levels) {
-            path.append(level.members == null ? "[" + level.index + "]" : (path.isEmpty() ? "" : ".") + level.name);
-        }
-        return path.substring(0, Math.min(path.length(), MAX_PATH));
     }
 }
