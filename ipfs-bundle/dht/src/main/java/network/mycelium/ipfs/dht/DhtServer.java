@@ -43,7 +43,7 @@ public final class DhtServer {
     /// of its next request
     /// @throws IOException if the request is invalid or exceeds a limit; the caller resets the stream
     public Optional<DhtMessage> respond(PeerId peer, Multiaddr remote, DhtMessage request) throws IOException {
-        String network = AddressScope.network(remote);
+        String network = DhtAddresses.network(remote);
         charge(network, request.type() == Type.PUT_VALUE ? PUT_COST : 1);
         byte[] key = request.key();
         if (request.type() != Type.PING && (key.length == 0 || key.length > DhtMessage.MAX_KEY)) {

@@ -19,7 +19,7 @@ final class RecordStore {
     /// Bytes of memory, as the costs below estimate them.
     static final int MAX_BYTES = 6 << 20;
 
-    /// The share of one [network][AddressScope#network].
+    /// The share of one [network][DhtAddresses#network].
     static final int MAX_BYTES_OF_NETWORK = MAX_BYTES / 16;
 
     private static final int ENTRY_COST = 320;

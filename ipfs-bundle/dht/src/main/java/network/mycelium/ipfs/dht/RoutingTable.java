@@ -50,8 +50,8 @@ final class RoutingTable {
 
     private Entry entry(Contact contact, long now) {
         Set<String> networks = contact.addresses().stream()
-                .filter(address -> AddressScope.of(address) == AddressScope.PUBLIC)
-                .map(AddressScope::network)
+                .filter(DhtAddresses::isGlobal)
+                .map(DhtAddresses::network)
                 .collect(Collectors.toUnmodifiableSet());
         KadKey key = contact.key();
         return new Entry(contact, key, self.commonPrefix(key), networks, now);

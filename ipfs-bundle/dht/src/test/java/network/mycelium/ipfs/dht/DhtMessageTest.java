@@ -12,6 +12,7 @@ import java.util.Random;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.support.address.AddressScope;
 import network.mycelium.testing.Seeds;
 import network.mycelium.wire.ProtoWriter;
 import org.junit.jupiter.api.Test;
@@ -87,13 +88,15 @@ class DhtMessageTest {
                         AddressScope.LOOPBACK, "ip4/127.9.9.9 ip6/::1",
                         AddressScope.PRIVATE,
                                 "ip4/10.1.1.1 ip4/172.31.0.1 ip4/192.168.0.1 ip4/100.127.0.1 ip6/fd00::1 ip6/::ffff:10.0.0.1",
-                        AddressScope.PUBLIC, "ip4/11.0.0.1 ip4/172.32.0.1 ip4/100.128.0.1 ip6/2600::1",
-                        AddressScope.NAME, "dns4/example.org",
+                        AddressScope.GLOBAL, "ip4/11.0.0.1 ip4/172.32.0.1 ip4/100.128.0.1 ip6/2600::1",
                         AddressScope.UNROUTABLE,
                                 "ip4/0.0.0.0 ip4/169.254.1.1 ip4/224.0.0.1 ip4/255.255.255.255 ip6/fe80::1 ip6/:: ip6/64:ff9b::a00:1 ip6/2002:a00:1::")
                 .forEach((scope, addresses) -> assertThat(addresses.split(" ", -1))
-                        .allSatisfy(text -> assertThat(AddressScope.of(Multiaddr.parse("/" + text + "/tcp/1")))
+                        .allSatisfy(text -> assertThat(DhtAddresses.isIn(Multiaddr.parse("/" + text + "/tcp/1"), scope))
                                 .as(text)
-                                .isEqualTo(scope)));
+                                .isTrue()));
+        assertThat(Multiaddr.parse("/dns4/example.org/tcp/1")).matches(DhtAddresses::isName);
+        assertThat(List.of("dns4/example.org", "ip4/192.0.2.1", "ip6/64:ff9b::b00:1", "ip6/2002:b00:1::"))
+                .noneMatch(text -> DhtAddresses.isGlobal(Multiaddr.parse("/" + text + "/tcp/1")));
     }
 }

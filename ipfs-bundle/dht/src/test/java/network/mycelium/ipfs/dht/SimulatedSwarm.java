@@ -23,7 +23,7 @@ import network.mycelium.simulation.Simulation;
 
 /// DHT servers in simulated time. A request takes 40 to 400 ms, and one to a departed peer fails after five seconds.
 final class SimulatedSwarm {
-    static final Predicate<Multiaddr> PUBLIC = address -> AddressScope.of(address) == AddressScope.PUBLIC;
+    static final Predicate<Multiaddr> PUBLIC = DhtAddresses::isGlobal;
 
     /// A value is valid if it is one byte, which is its sequence number.
     static final ValueValidator ONE_BYTE = (_, value) ->

@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mycelium.ipfs.dht.AddressScope;
 import network.mycelium.ipfs.dht.Contact;
+import network.mycelium.ipfs.dht.DhtAddresses;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.core.dns.DnsaddrResolver;
@@ -48,7 +48,7 @@ record BootstrapPeers(List<Contact> peers, List<String> failures) {
     }
 
     private static List<Multiaddr> numeric(Multiaddr address) throws UnknownHostException {
-        if (AddressScope.ip(address).isPresent()) {
+        if (DhtAddresses.ip(address).isPresent()) {
             return List.of(address);
         }
         Multiaddr.Part name = address.parts().getFirst();

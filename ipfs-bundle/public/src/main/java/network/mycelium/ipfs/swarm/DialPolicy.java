@@ -2,11 +2,12 @@ package network.mycelium.ipfs.swarm;
 
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.ipfs.dht.AddressScope;
 import network.mycelium.ipfs.dht.Contact;
+import network.mycelium.ipfs.dht.DhtAddresses;
 import network.mycelium.libp2p.ConnectionGate;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.address.AddressScope;
 
 /// Keeps strangers from directing this node to addresses behind its firewall. In the WAN it dials only public
 /// addresses, and in a LAN only private ones. The operator's bootstrap addresses are exempt. Thread-safe.
@@ -25,22 +26,20 @@ final class DialPolicy implements ConnectionGate {
 
     /// Whether an address that a stranger named may be used. The host asks again for each IP address of a name.
     boolean accepts(Multiaddr address) {
-        return switch (AddressScope.of(address)) {
-            case PUBLIC, NAME -> !isLan;
-            case PRIVATE -> isLan;
-            case LOOPBACK ->
-                isLan
+        if (!isLan) {
+            return DhtAddresses.isGlobal(address) || DhtAddresses.isName(address);
+        }
+        return DhtAddresses.isIn(address, AddressScope.PRIVATE)
+                || (DhtAddresses.isIn(address, AddressScope.LOOPBACK)
                         && bootstrap.stream()
                                 .flatMap(peer -> peer.addresses().stream())
-                                .anyMatch(one -> AddressScope.of(one) == AddressScope.LOOPBACK);
-            case UNROUTABLE -> false;
-        };
+                                .anyMatch(one -> DhtAddresses.isIn(one, AddressScope.LOOPBACK)));
     }
 
     @Override
     public Optional<String> refuseAddress(Optional<PeerId> peer, Multiaddr address) {
         boolean isAllowed = peer.isEmpty()
-                ? !isLan || AddressScope.of(address) != AddressScope.PUBLIC
+                ? !isLan || !DhtAddresses.isGlobal(address)
                 : accepts(address) || isBootstrap(peer.get(), address.withoutPeer());
         return isAllowed
                 ? Optional.empty()

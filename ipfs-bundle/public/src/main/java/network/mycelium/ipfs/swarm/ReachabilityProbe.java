@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.ipfs.dht.AddressScope;
+import network.mycelium.ipfs.dht.DhtAddresses;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
@@ -52,7 +52,7 @@ final class ReachabilityProbe {
         List<Connection> servers = servers();
         Reachability overall = Reachability.UNKNOWN;
         for (Multiaddr address : candidates.stream()
-                .filter(one -> one.isTcp() && AddressScope.of(one) == AddressScope.PUBLIC)
+                .filter(one -> one.isTcp() && DhtAddresses.isGlobal(one))
                 .distinct()
                 .limit(MAX_ADDRESSES)
                 .toList()) {
@@ -73,7 +73,7 @@ final class ReachabilityProbe {
                     && host.peer(connection.peer())
                             .filter(peer -> peer.protocols().contains(AutoNatMessage.DIAL_REQUEST))
                             .isPresent()) {
-                byNetwork.put(AddressScope.network(connection.remote()), connection);
+                byNetwork.put(DhtAddresses.network(connection.remote()), connection);
             }
         }
         List<Connection> servers = new ArrayList<>(byNetwork.values());

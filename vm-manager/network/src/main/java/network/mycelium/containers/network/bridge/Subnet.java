@@ -6,6 +6,7 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.stream.Stream;
+import network.mycelium.support.address.AddressScope;
 
 /// A range of IPv4 addresses, such as `10.96.0.0/16`.
 ///
@@ -13,17 +14,10 @@ import java.util.stream.Stream;
 /// @param prefix how many bits all its addresses share, from 0 to 32
 public record Subnet(int first, int prefix) {
     /// What is not the public internet: private, shared, link-local, benchmark and reserved addresses.
-    public static final List<Subnet> PRIVATE = Stream.of(
-                    "0.0.0.0/8",
-                    "10.0.0.0/8",
-                    "100.64.0.0/10",
-                    "169.254.0.0/16",
-                    "172.16.0.0/12",
-                    "192.0.0.0/24",
-                    "192.168.0.0/16",
-                    "198.18.0.0/15",
-                    "224.0.0.0/3")
-            .map(Subnet::parse)
+    public static final List<Subnet> PRIVATE = Stream.of(AddressScope.PRIVATE, AddressScope.UNROUTABLE)
+            .flatMap(scope -> scope.ranges().stream())
+            .filter(range -> range.first() instanceof Inet4Address)
+            .map(range -> new Subnet(number(range.first()), range.prefix()))
             .toList();
 
     public Subnet {

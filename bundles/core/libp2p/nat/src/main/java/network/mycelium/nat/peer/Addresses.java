@@ -10,6 +10,7 @@ import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Multiaddr.Part;
 import network.mycelium.libp2p.Multiaddr.Protocol;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.support.address.AddressScope;
 
 /// Classifies, builds and splits addresses. No method looks up a name.
 public final class Addresses {
@@ -31,21 +32,7 @@ public final class Addresses {
 
     /// Whether the address can be routed beyond one site. A name counts as public.
     public static boolean isPublic(Multiaddr address) {
-        return ip(address).filter(Addresses::isPrivate).isEmpty();
-    }
-
-    private static boolean isPrivate(InetAddress ip) {
-        byte[] bytes = ip.getAddress();
-        // 0.0.0.0/8, carrier-grade NAT (RFC 6598), and unique local addresses (RFC 4193).
-        boolean reserved = bytes.length == 4
-                ? bytes[0] == 0 || bytes[0] == 100 && (bytes[1] & 0xc0) == 64
-                : (bytes[0] & 0xfe) == 0xfc;
-        return reserved
-                || ip.isAnyLocalAddress()
-                || ip.isLoopbackAddress()
-                || ip.isLinkLocalAddress()
-                || ip.isSiteLocalAddress()
-                || ip.isMulticastAddress();
+        return ip(address).map(AddressScope::isPublic).orElse(true);
     }
 
     /// Whether an interface of this host has the IP address.

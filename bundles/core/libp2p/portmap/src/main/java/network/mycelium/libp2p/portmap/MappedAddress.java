@@ -6,6 +6,7 @@ import network.mycelium.libp2p.AddressManager;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Multiaddr.Protocol;
+import network.mycelium.support.address.AddressScope;
 
 /// Decides whether a mapping's external address is announced. A router's claim is not proof, because a firewall or a
 /// second router may be in front of it. Used by one thread.
@@ -47,7 +48,7 @@ final class MappedAddress {
         private boolean isFromOutside() {
             return seen.value(Protocol.IP4)
                     .map(InetAddress::ofLiteral)
-                    .filter(Route::isPublic)
+                    .filter(AddressScope::isPublic)
                     .isPresent();
         }
     }

@@ -19,6 +19,7 @@ import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
+import network.mycelium.support.address.AddressScope;
 import network.mycelium.support.loop.ControlLoop;
 
 /// Follows the default route and the node's listening port, and keeps that port mapped and announced.
@@ -108,7 +109,7 @@ final class PortMapper implements ConnectionListener {
             announce(lease.state()
                     .grant()
                     .map(PortLease.Grant::external)
-                    .filter(external -> Route.isPublic(external.getAddress()))
+                    .filter(external -> AddressScope.isPublic(external.getAddress()))
                     .map(Multiaddr::tcp));
         }
         return Duration.ofNanos(Math.clamp(due - System.nanoTime(), 0, interval.toNanos()));
@@ -167,7 +168,7 @@ final class PortMapper implements ConnectionListener {
         }
         PortLease.Grant grant = lease.grant().get();
         Multiaddr external = Multiaddr.tcp(grant.external());
-        String state = !Route.isPublic(grant.external().getAddress())
+        String state = !AddressScope.isPublic(grant.external().getAddress())
                 ? "private"
                 : host.addresses().contains(external) ? "announced" : "mapped";
         String detail = !lease.failure().isEmpty()

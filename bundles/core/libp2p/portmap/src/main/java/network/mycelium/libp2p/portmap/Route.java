@@ -2,7 +2,6 @@ package network.mycelium.libp2p.portmap;
 
 import java.io.IOException;
 import java.net.DatagramSocket;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import network.mycelium.support.address.AddressScope;
 
 /// The way to the default gateway.
 ///
@@ -31,7 +31,7 @@ record Route(InetAddress local, InetAddress gateway) {
         try (var socket = new DatagramSocket()) {
             // This sends nothing. It makes the kernel select the source address.
             socket.connect(new InetSocketAddress(gateway, UdpExchange.PORT));
-            if (isPublic(socket.getLocalAddress())) {
+            if (AddressScope.isPublic(socket.getLocalAddress())) {
                 throw new IOException("this host has a public address and needs no mapping");
             }
             return new Route(socket.getLocalAddress(), gateway);
@@ -57,18 +57,5 @@ record Route(InetAddress local, InetAddress gateway) {
     static InetAddress ipv4(ByteBuffer in) {
         return InetAddress.ofLiteral(
                 (in.get() & 0xff) + "." + (in.get() & 0xff) + "." + (in.get() & 0xff) + "." + (in.get() & 0xff));
-    }
-
-    /// Whether hosts on the internet can address it. Carrier-grade NAT (100.64/10) and reserved ranges are not public.
-    static boolean isPublic(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        int first = bytes[0] & 0xff;
-        return address instanceof Inet4Address
-                && first != 0
-                && first < 224
-                && !(first == 100 && (bytes[1] & 0xc0) == 64)
-                && !address.isLoopbackAddress()
-                && !address.isSiteLocalAddress()
-                && !address.isLinkLocalAddress();
     }
 }

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import network.mycelium.libp2p.portmap.MappingProtocol.Mapping;
+import network.mycelium.support.address.AddressScope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -136,7 +137,7 @@ class UdpProtocolsTest {
                         "169.254.0.1",
                         "224.0.0.1",
                         "255.255.255.255"))
-                .noneMatch(text -> Route.isPublic(InetAddress.ofLiteral(text)));
-        assertThat(Route.isPublic(InetAddress.ofLiteral("192.0.2.1"))).isTrue();
+                .noneMatch(text -> AddressScope.isPublic(InetAddress.ofLiteral(text)));
+        assertThat(AddressScope.isPublic(InetAddress.ofLiteral("192.0.2.1"))).isTrue();
     }
 }

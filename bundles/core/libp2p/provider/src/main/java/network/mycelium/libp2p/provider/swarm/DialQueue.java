@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.Multiaddr.Protocol;
+import network.mycelium.support.address.AddressScope;
 
 /// The order in which one dial tries addresses. Direct ones come first, the nearest first. Relayed ones start when all
 /// direct ones have failed, or after [#RELAY_DELAY]. Used by one thread.
@@ -91,7 +92,7 @@ final class DialQueue {
             case IP4, IP6 -> {
                 InetAddress ip =
                         InetAddress.ofLiteral(address.parts().getFirst().value());
-                yield ip.isLoopbackAddress() ? 0 : ip.isSiteLocalAddress() || ip.isLinkLocalAddress() ? 1 : PUBLIC;
+                yield ip.isLoopbackAddress() ? 0 : AddressScope.isPublic(ip) ? PUBLIC : 1;
             }
             default -> 3;
         };

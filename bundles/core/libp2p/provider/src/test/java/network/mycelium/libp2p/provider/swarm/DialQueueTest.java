@@ -23,6 +23,14 @@ class DialQueueTest {
     }
 
     @Test
+    void unique_local_and_shared_addresses_come_before_public_ones() {
+        for (String near : List.of("/ip6/fd00::7/tcp/1", "/ip4/100.64.0.7/tcp/1")) {
+            var queue = new DialQueue(List.of(PUBLIC, Multiaddr.parse(near)));
+            assertThat(queue.next(0, Duration.ZERO)).contains(Multiaddr.parse(near));
+        }
+    }
+
+    @Test
     void many_unanswered_addresses_do_not_keep_a_relay_from_being_tried() {
         List<Multiaddr> all = new ArrayList<>();
         IntStream.range(0, 50).forEach(i -> all.add(Multiaddr.parse("/ip4/10.0.0." + i + "/tcp/1")));
