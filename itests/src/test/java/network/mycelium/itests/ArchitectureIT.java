@@ -137,7 +137,7 @@ class ArchitectureIT {
                                 + "|java\\.net\\.(Server)?Socket\\.<init>|java\\.nio\\.channels\\..*\\.open")
                         || target.equals("java.util.Random.<init>") && !seeded
                         || target.equals("java.security.SecureRandom.<init>")
-                        || target.matches("network\\.mycelium\\.support\\.(loop|driver|gossip)\\..*")
+                        || target.matches("network\\.mycelium\\.support\\.(loop|driver|gossip|web)\\..*")
                         || target.startsWith("java.util.concurrent.ThreadLocalRandom.")) {
                     broken.add(access.getDescription() + ": have it handed in");
                 }
@@ -158,6 +158,7 @@ class ArchitectureIT {
                                         || to.equals("network.mycelium.node.login")
                                         || to.equals("network.mycelium.node.text")
                                         || to.equals("network.mycelium.support.deadline")
+                                        || to.equals("network.mycelium.support.web")
                                 ? null
                                 : "the shell knows what bundles bring, and no bundle"))
                 .isEmpty();

@@ -17,6 +17,21 @@ class SharedMechanismsIT {
         return ProductSource.namesWith(Pattern.compile(regex));
     }
 
+    /// The exceptions open URLs of other schemes, speak to a router or a container, or begin a WebSocket.
+    @Test
+    void one_client_sends_http_requests() throws IOException {
+        assertThat(filesWith("\\bopenConnection\\(|\\bHttpClient\\b")).containsExactly("WebClient");
+        assertThat(filesWith("toURL\\(\\)\\s*\\.openStream\\(")).containsExactly("FelixCommands");
+        assertThat(filesWith(" HTTP/1\\.[01]\\\\r\\\\nHost")).isSubsetOf("GatewayHttp", "HttpUpgrade", "SocketProbe");
+    }
+
+    @Test
+    void one_table_says_which_addresses_are_public() throws IOException {
+        assertThat(filesWith("\\bisSiteLocalAddress\\b")).isEmpty();
+        assertThat(filesWith("\"(100\\.64\\.0\\.0|172\\.16\\.0\\.0|fc00::)[/\"]"))
+                .containsExactly("AddressScope");
+    }
+
     @Test
     void one_class_deletes_trees() throws IOException {
         String walk =

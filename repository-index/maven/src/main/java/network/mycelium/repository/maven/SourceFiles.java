@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,10 +15,15 @@ import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.maven.resolver.Coordinates;
 import network.mycelium.repository.maven.resolver.MavenSession;
+import network.mycelium.support.web.CheckedInput;
+import network.mycelium.support.web.WebClient;
+import network.mycelium.support.web.WebRequest;
 
 /// Gets the file of a location onto the disk: Maven coordinates, an http(s) URL, a `file:` URL or a path.
 final class SourceFiles {
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final WebClient CLIENT = WebClient.ofHost();
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+    private static final int MAX_REDIRECTS = 20;
     /// More than the largest bundle that can be published.
     private static final long MAX_BYTES = 64L << 20;
 
@@ -75,24 +80,12 @@ final class SourceFiles {
             return downloaded.get(url);
         }
         progress.accept("downloading " + url.replaceFirst("\\?.*", "").replaceFirst(".*/", ""));
-        URLConnection connection = URI.create(url).toURL().openConnection();
-        connection.setConnectTimeout(TIMEOUT_MILLIS);
-        connection.setReadTimeout(TIMEOUT_MILLIS);
+        var request = new WebRequest("GET", URI.create(url), TIMEOUT).followRedirects(MAX_REDIRECTS);
         Path file = temporary();
-        try (InputStream in = connection.getInputStream();
+        try (InputStream in = CLIENT.open(request);
                 OutputStream out = Files.newOutputStream(file)) {
-            long size = 0;
-            byte[] buffer = new byte[64 << 10];
-            for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
-                size += n;
-                if (size > MAX_BYTES) {
-                    throw new IOException("it is larger than " + MAX_BYTES + " bytes");
-                }
-                out.write(buffer, 0, n);
-            }
-            if (size < connection.getContentLengthLong()) {
-                throw new IOException("it ended after " + size + " bytes");
-            }
+            CheckedInput.limited(in, MAX_BYTES, "it is larger than " + MAX_BYTES + " bytes")
+                    .transferTo(out);
         }
         downloaded.put(url, file);
         return file;

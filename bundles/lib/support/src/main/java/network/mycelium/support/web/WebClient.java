@@ -16,6 +16,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.net.URL;
 import java.net.UnknownHostException;
+import java.nio.file.NoSuchFileException;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.util.Base64;
@@ -77,6 +78,21 @@ public record WebClient(Proxies proxies, Tls tls, String advice) {
                 at = next;
             }
         }
+    }
+
+    /// Returns the content of a response with the status 200.
+    ///
+    /// @throws NoSuchFileException for the status 404
+    public InputStream open(WebRequest request) throws IOException {
+        WebResponse response = send(request);
+        if (response.status() == HttpURLConnection.HTTP_OK) {
+            return response.content();
+        }
+        response.close();
+        String problem = request.to + " answered " + response.status();
+        throw response.status() == HttpURLConnection.HTTP_NOT_FOUND
+                ? new NoSuchFileException(problem)
+                : new IOException(problem);
     }
 
     private WebResponse exchange(WebRequest request, URI to) throws IOException {

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -183,6 +184,19 @@ class WebClientTest {
         try (WebResponse response = client.send(request("PUT", SITE + "/closed").body(Body.of(new byte[1])))) {
             assertThat(response.status()).isEqualTo(401);
         }
+    }
+
+    @Test
+    void only_a_file_that_is_there_opens() throws IOException {
+        try (var in = client.open(request("GET", SITE + "/echo"))) {
+            assertThat(in).hasContent("GET null");
+        }
+        assertThatIOException()
+                .isThrownBy(() -> client.open(request("GET", SITE + "/none")))
+                .isInstanceOf(NoSuchFileException.class);
+        assertThatIOException()
+                .isThrownBy(() -> client.open(request("GET", SITE + "/redirect?/echo")))
+                .withMessageEndingWith("answered 307");
     }
 
     @Test

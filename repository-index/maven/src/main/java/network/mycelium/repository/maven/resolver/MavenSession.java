@@ -43,6 +43,8 @@ import org.eclipse.aether.resolution.VersionRangeRequest;
 import org.eclipse.aether.resolution.VersionRangeResolutionException;
 import org.eclipse.aether.spi.connector.checksum.ChecksumAlgorithmHelper;
 import org.eclipse.aether.spi.connector.checksum.ChecksumPolicyProvider;
+import org.eclipse.aether.spi.connector.transport.TransporterFactory;
+import org.eclipse.aether.spi.connector.transport.TransporterProvider;
 import org.eclipse.aether.supplier.RepositorySystemSupplier;
 import org.eclipse.aether.transfer.AbstractTransferListener;
 import org.eclipse.aether.transfer.ArtifactNotFoundException;
@@ -56,6 +58,7 @@ import org.eclipse.aether.version.Version;
 public final class MavenSession implements AutoCloseable {
     private static final int READ_TIMEOUT_MILLIS = 60_000;
 
+    private final HostAccess host;
     private final RepositorySystem system;
     private final DefaultRepositorySystemSession session = MavenRepositorySystemUtils.newSession();
     private final Map<Object, Object> cache = new ConcurrentHashMap<>();
@@ -67,10 +70,16 @@ public final class MavenSession implements AutoCloseable {
     public MavenSession(
             MavenSettings settings, Consumer<String> warnings, LongConsumer downloads, Consumer<String> progress) {
         settings.warnings().forEach(warnings);
+        host = new HostAccess(settings);
         system = new RepositorySystemSupplier() {
             @Override
             protected ChecksumPolicyProvider getChecksumPolicyProvider() {
                 return new StrictChecksums(warnings);
+            }
+
+            @Override
+            protected TransporterProvider getTransporterProvider(Map<String, TransporterFactory> factories) {
+                return host.applyTo(super.getTransporterProvider(factories));
             }
         }.get();
         settings.applyTo(session);
@@ -123,8 +132,16 @@ public final class MavenSession implements AutoCloseable {
     }
 
     /// The repositories that are contacted, in their order, with mirrors, proxies and credentials applied.
-    public List<RemoteRepository> repositories() {
-        return system.newResolutionRepositories(session, repositories);
+    public List<RemoteRepository> repositories() throws RepositoryException {
+        List<RemoteRepository> all = new ArrayList<>();
+        try {
+            for (RemoteRepository repository : system.newResolutionRepositories(session, repositories)) {
+                all.add(host.proxied(repository));
+            }
+        } catch (IOException e) {
+            throw new RepositoryException(Kind.INVALID, e.getMessage(), e);
+        }
+        return all;
     }
 
     private List<RemoteRepository> repositories(Coordinates coordinates) {

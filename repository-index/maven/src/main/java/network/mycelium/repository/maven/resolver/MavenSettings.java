@@ -111,6 +111,10 @@ public final class MavenSettings {
         return settings.isOffline();
     }
 
+    boolean hasProxy() {
+        return settings.getActiveProxy() != null;
+    }
+
     public List<String> warnings() {
         return List.copyOf(warnings);
     }

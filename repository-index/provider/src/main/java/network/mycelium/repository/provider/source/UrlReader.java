@@ -1,18 +1,21 @@
 package network.mycelium.repository.provider.source;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import network.mycelium.support.web.CheckedInput;
+import network.mycelium.support.web.WebClient;
+import network.mycelium.support.web.WebRequest;
 
 /// Opens `file:`, `http:` and `https:` addresses with limits on connecting, on each read and on the pace of the
 /// whole: a server that sends a byte now and then holds nobody up.
 public final class UrlReader {
+    private static final WebClient CLIENT = WebClient.ofHost();
+
     private final Duration timeout;
     private final long minimumBytesPerSecond;
 
@@ -38,47 +41,13 @@ public final class UrlReader {
     }
 
     private InputStream web(URI location) throws IOException {
-        var connection = (HttpURLConnection) location.toURL().openConnection();
-        connection.setConnectTimeout((int) timeout.toMillis());
-        connection.setReadTimeout((int) timeout.toMillis());
-        connection.setInstanceFollowRedirects(false);
-        connection.setUseCaches(false);
-        int status = connection.getResponseCode();
-        if (status != HttpURLConnection.HTTP_OK) {
-            connection.disconnect();
-            String answer = location + " answered " + status;
-            throw status == HttpURLConnection.HTTP_NOT_FOUND
-                    ? new NoSuchFileException(answer)
-                    : new IOException(answer);
-        }
-        return new Paced(connection.getInputStream(), location);
-    }
-
-    private final class Paced extends FilterInputStream {
-        private final URI location;
-        private final long start = System.nanoTime();
-        private long received;
-
-        Paced(InputStream in, URI location) {
-            super(in);
-            this.location = location;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int n = super.read(buffer, offset, length);
-            received += Math.max(n, 0);
+        InputStream in = CLIENT.open(new WebRequest("GET", location, timeout));
+        long start = System.nanoTime();
+        return new CheckedInput(in, (received, ended) -> {
             double seconds = (System.nanoTime() - start) / 1e9;
-            if (n >= 0 && seconds > timeout.toSeconds() && received < seconds * minimumBytesPerSecond) {
+            if (!ended && seconds > timeout.toSeconds() && received < seconds * minimumBytesPerSecond) {
                 throw new IOException("%s is too slow: %d bytes in %.0f s".formatted(location, received, seconds));
             }
-            return n;
-        }
+        });
     }
 }

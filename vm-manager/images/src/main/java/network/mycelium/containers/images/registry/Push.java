@@ -16,6 +16,8 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Referrers;
+import network.mycelium.support.web.WebRequest.Body;
+import network.mycelium.support.web.WebResponse;
 
 /// One image on its way to a registry: blobs first, documents after what they name, the tag last. Threading: one
 /// thread.
@@ -73,39 +75,39 @@ final class Push {
 
     private void blob(Descriptor blob) throws IOException {
         Path file = file(blob);
-        try (Web.Answer there = send("HEAD", "blobs/" + blob.digest(), Map.of(), Web.Body.NONE)) {
+        try (WebResponse there = send("HEAD", "blobs/" + blob.digest(), Map.of(), Body.NONE)) {
             if (there.status() == 200) {
                 return;
             }
         }
         URI place;
-        try (Web.Answer begun = send("POST", "blobs/uploads/", Map.of(), Web.Body.NONE)) {
+        try (WebResponse begun = send("POST", "blobs/uploads/", Map.of(), Body.NONE)) {
             expect(begun, 202);
             place = begun.location();
         }
         String address = place + (place.getRawQuery() == null ? "?" : "&") + "digest=" + blob.digest();
-        var content = new Web.Body(() -> Files.newInputStream(file), Files.size(file));
-        try (Web.Answer sent = send("PUT", address, Map.of("Content-Type", "application/octet-stream"), content)) {
+        var content = new Body(() -> Files.newInputStream(file), Files.size(file));
+        try (WebResponse sent = send("PUT", address, Map.of("Content-Type", "application/octet-stream"), content)) {
             expect(sent, 201);
         }
     }
 
     private void document(Descriptor document, String name) throws IOException {
         Path file = file(document);
-        var content = new Web.Body(() -> Files.newInputStream(file), Files.size(file));
-        try (Web.Answer sent =
+        var content = new Body(() -> Files.newInputStream(file), Files.size(file));
+        try (WebResponse sent =
                 send("PUT", "manifests/" + name, Map.of("Content-Type", document.mediaType()), content)) {
             expect(sent, 201);
         }
     }
 
-    private Web.Answer send(String method, String path, Map<String, String> headers, Web.Body body) throws IOException {
+    private WebResponse send(String method, String path, Map<String, String> headers, Body body) throws IOException {
         return registries.send(method, to, path, ACTIONS, headers, body);
     }
 
-    private static void expect(Web.Answer answer, int status) throws IOException {
+    private static void expect(WebResponse answer, int status) throws IOException {
         if (answer.status() != status) {
-            throw answer.failure();
+            throw RegistryClient.failure(answer);
         }
     }
 }

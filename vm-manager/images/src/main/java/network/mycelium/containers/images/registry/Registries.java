@@ -18,6 +18,8 @@ import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
+import network.mycelium.support.web.WebRequest.Body;
+import network.mycelium.support.web.WebResponse;
 
 /// The registry that an image's name tells. Threading: any.
 public final class Registries implements Origin {
@@ -25,21 +27,21 @@ public final class Registries implements Origin {
     private static final String ACCEPTED = String.join(", ", MediaTypes.DOCUMENTS);
 
     private final RegistrySettings settings;
-    private final Web web;
+    private final RegistryClient client;
     /// By the host in an image's name.
     private final Function<String, Tokens> tokens;
 
     public Registries(RegistrySettings settings) {
         this.settings = settings;
-        this.web = new Web(settings);
-        var all = new Tokens(web, settings);
+        this.client = new RegistryClient(settings);
+        var all = new Tokens(client, settings);
         this.tokens = _ -> all;
     }
 
     private Registries(Registries free, Confinement limits) {
         this.settings = free.settings;
-        this.web = free.web.within(limits);
-        var confined = new Tokens(web, settings);
+        this.client = free.client.within(limits);
+        var confined = new Tokens(client, settings);
         this.tokens = host -> limits.isTrusted().test(host) ? free.tokens.apply(host) : confined;
     }
 
@@ -50,23 +52,23 @@ public final class Registries implements Origin {
 
     /// A request to the registry or the mirror that a reference names.
     private interface Request {
-        Web.Answer sendTo(Reference source) throws IOException;
+        WebResponse sendTo(Reference source) throws IOException;
     }
 
     @Override
     public Optional<Found> find(Reference reference) throws IOException {
-        try (Web.Answer answer = ask(reference, this::manifest)) {
+        try (WebResponse answer = ask(reference, this::manifest)) {
             if (answer.status() == 404) {
                 return Optional.empty();
             }
             if (answer.status() != 200) {
-                throw answer.failure();
+                throw RegistryClient.failure(answer);
             }
             if (answer.isHead()) {
                 return described(answer).map(image -> new Found(image, Optional.empty()));
             }
             String type = mediaType(answer);
-            byte[] json = answer.content(DocumentReader.MAX_DOCUMENT);
+            byte[] json = RegistryClient.content(answer, DocumentReader.MAX_DOCUMENT);
             String known = MediaTypes.DOCUMENTS.contains(type)
                     ? type
                     : DocumentReader.read(json, "").mediaType();
@@ -79,27 +81,27 @@ public final class Registries implements Origin {
 
     /// Docker Hub counts each GET of a manifest as a pull, so a tag is resolved by HEAD where that tells enough. An
     /// error is requested again by GET, since only its body has the reason.
-    private Web.Answer manifest(Reference source) throws IOException {
+    private WebResponse manifest(Reference source) throws IOException {
         String path = "manifests/" + source.digest().map(Digest::toString).orElse(source.tag());
         Map<String, String> headers = Map.of("Accept", ACCEPTED);
         if (source.digest().isEmpty()) {
-            Web.Answer head = send("HEAD", source, path, "pull", headers, Web.Body.NONE);
+            WebResponse head = send("HEAD", source, path, "pull", headers, Body.NONE);
             if (RetryPolicy.isTransient(head.status()) || described(head).isPresent()) {
                 return head;
             }
             head.close();
         }
-        return send("GET", source, path, "pull", headers, Web.Body.NONE);
+        return send("GET", source, path, "pull", headers, Body.NONE);
     }
 
-    private static String mediaType(Web.Answer answer) {
+    private static String mediaType(WebResponse answer) {
         return answer.header("Content-Type").orElse("").replaceFirst("\\s*;.*", "");
     }
 
     /// Empty unless the headers alone describe a document.
-    private static Optional<Descriptor> described(Web.Answer head) {
+    private static Optional<Descriptor> described(WebResponse head) {
         String digest = head.header("Docker-Content-Digest").orElse("");
-        long size = head.connection().getContentLengthLong();
+        long size = head.length();
         return head.status() == 200
                         && digest.matches("sha256:[0-9a-f]{64}")
                         && size > 0
@@ -117,7 +119,7 @@ public final class Registries implements Origin {
             headers.put("Range", "bytes=%d-".formatted(offset));
         }
         String path = (document ? "manifests/" : "blobs/") + blob.digest();
-        Web.Answer answer = ask(reference, source -> send("GET", source, path, "pull", headers, Web.Body.NONE));
+        WebResponse answer = ask(reference, source -> send("GET", source, path, "pull", headers, Body.NONE));
         boolean done = false;
         try {
             if (answer.status() == 404) {
@@ -126,7 +128,7 @@ public final class Registries implements Origin {
             boolean part = answer.status() == 206;
             if (!part && answer.status() != 200
                     || part && !answer.header("Content-Range").orElse("").startsWith("bytes " + offset + "-")) {
-                throw answer.failure();
+                throw RegistryClient.failure(answer);
             }
             InputStream in = answer.content();
             if (!part) {
@@ -142,17 +144,17 @@ public final class Registries implements Origin {
     }
 
     /// Asks the mirrors, then the registry itself.
-    private Web.Answer ask(Reference reference, Request request) throws IOException {
+    private WebResponse ask(Reference reference, Request request) throws IOException {
         List<Reference> mirrored = settings.currentRoutes().mirrored(reference);
         var failures = new StringBuilder();
         for (Reference mirror : mirrored) {
             try {
-                Web.Answer answer = request.sendTo(mirror);
+                WebResponse answer = request.sendTo(mirror);
                 if (answer.status() == 200 || answer.status() == 206) {
                     return answer;
                 }
                 try (answer) {
-                    throw answer.failure();
+                    throw RegistryClient.failure(answer);
                 }
             } catch (IOException e) {
                 LOG.log(System.Logger.Level.INFO, "A mirror did not provide {0}: {1}", mirror, ImageFault.reason(e));
@@ -170,10 +172,10 @@ public final class Registries implements Origin {
     ///
     /// @throws IOException if it gives no answer
     public boolean accepts(String host, Login login) throws IOException {
-        var trial = new Tokens(web, settings.with(login));
-        try (Web.Answer answer = send(trial, "GET", host, base(host), "", Map.of(), Web.Body.NONE)) {
+        var trial = new Tokens(client, settings.with(login));
+        try (WebResponse answer = send(trial, "GET", host, base(host), "", Map.of(), Body.NONE)) {
             if (answer.status() != 200) {
-                throw answer.failure();
+                throw RegistryClient.failure(answer);
             }
             return true;
         } catch (DeniedException e) {
@@ -195,8 +197,8 @@ public final class Registries implements Origin {
     ///
     /// @param path below the repository, or a whole address that the registry gave
     /// @param actions `pull`, or `pull,push`
-    Web.Answer send(
-            String method, Reference reference, String path, String actions, Map<String, String> headers, Web.Body body)
+    WebResponse send(
+            String method, Reference reference, String path, String actions, Map<String, String> headers, Body body)
             throws IOException {
         URI to =
                 base(reference.registry()).resolve(reference.repository() + "/").resolve(path);
@@ -213,15 +215,15 @@ public final class Registries implements Origin {
         return URI.create("%s://%s/v2/".formatted(settings.isPlain(host) ? "http" : "https", server));
     }
 
-    private Web.Answer send(
-            Tokens known, String method, String host, URI to, String scope, Map<String, String> headers, Web.Body body)
+    private WebResponse send(
+            Tokens known, String method, String host, URI to, String scope, Map<String, String> headers, Body body)
             throws IOException {
         String what = host + " " + scope;
         Optional<String> authorization = known.kept(what);
         for (boolean again = false; ; again = true) {
             Map<String, String> all = new HashMap<>(headers);
             authorization.ifPresent(value -> all.put("Authorization", value));
-            Web.Answer answer = known.web().send(method, to, all, body);
+            WebResponse answer = known.client().send(method, to, all, body);
             if (answer.status() != 401 || again) {
                 known.explainDenial(host, answer);
                 return answer;

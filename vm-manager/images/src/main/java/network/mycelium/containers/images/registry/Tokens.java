@@ -14,6 +14,8 @@ import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.containers.images.model.DeniedException;
 import network.mycelium.node.command.JsonText;
+import network.mycelium.support.web.WebRequest.Body;
+import network.mycelium.support.web.WebResponse;
 
 /// What shows registries who asks, kept as long as they say. Threading: any.
 final class Tokens {
@@ -24,7 +26,7 @@ final class Tokens {
 
     private static final long MAX_SECONDS = 3600;
 
-    private final Web web;
+    private final RegistryClient client;
     private final RegistrySettings settings;
     private final Map<String, Token> kept = new ConcurrentHashMap<>();
 
@@ -33,14 +35,14 @@ final class Tokens {
 
     private record Token(String authorization, long until) {}
 
-    Tokens(Web web, RegistrySettings settings) {
-        this.web = web;
+    Tokens(RegistryClient client, RegistrySettings settings) {
+        this.client = client;
         this.settings = settings;
     }
 
     /// The client by which the tokens are requested, and then shown.
-    Web web() {
-        return web;
+    RegistryClient client() {
+        return client;
     }
 
     /// What was good for this before.
@@ -78,12 +80,12 @@ final class Tokens {
         }
         Map<String, String> headers =
                 login.map(known -> Map.of("Authorization", known.basic())).orElse(Map.of());
-        try (Web.Answer answer = web.send("GET", address(uri.toString()), headers, Web.Body.NONE)) {
+        try (WebResponse answer = client.send("GET", address(uri.toString()), headers, Body.NONE)) {
             explainDenial(host, answer);
             if (answer.status() != 200) {
-                throw answer.failure();
+                throw RegistryClient.failure(answer);
             }
-            return Optional.of(token(what, answer.content(MAX_ANSWER)));
+            return Optional.of(token(what, RegistryClient.content(answer, MAX_ANSWER)));
         }
     }
 
@@ -98,9 +100,9 @@ final class Tokens {
     }
 
     /// Closes the answer and throws, if it denies access after the search for credentials has failed.
-    void explainDenial(String host, Web.Answer answer) throws DeniedException {
+    void explainDenial(String host, WebResponse answer) throws DeniedException {
         String problem = problems.get(host);
-        if (answer.isDenied() && problem != null) {
+        if (RegistryClient.isDenied(answer) && problem != null) {
             answer.close();
             throw new DeniedException("it denied access, and " + problem);
         }

@@ -37,15 +37,18 @@ class RegistryRoutesTest {
                 Map.of("https_proxy", "proxy.example:3128", "NO_PROXY", ".corp.example, 192.0.2.0/25,one:5000");
         var routes = RegistryRoutes.of(List.of(), "", List.of(), environment);
         for (String host : List.of("xcorp.example", "192.0.2.128", "one:5001")) {
-            assertThat(routes.proxyFor(URI.create("https://" + host)))
+            assertThat(routes.proxies().select(URI.create("https://" + host)))
                     .contains(URI.create("http://proxy.example:3128"));
         }
         for (String host : List.of("a.CORP.example:1", "corp.example", "192.0.2.127", "one:5000", "localhost:1")) {
-            assertThat(routes.proxyFor(URI.create("https://" + host))).as(host).isEmpty();
+            assertThat(routes.proxies().select(URI.create("https://" + host)))
+                    .as(host)
+                    .isEmpty();
         }
-        assertThat(routes.proxyFor(URI.create("http://a.example"))).isEmpty();
+        assertThat(routes.proxies().select(URI.create("http://a.example"))).isEmpty();
         assertThat(RegistryRoutes.of(List.of(), "http://own:1", List.of(), environment)
-                        .proxyFor(URI.create("https://a.example")))
+                        .proxies()
+                        .select(URI.create("https://a.example")))
                 .contains(URI.create("http://own:1"));
     }
 
@@ -55,10 +58,10 @@ class RegistryRoutesTest {
             var routes = RegistryRoutes.of(
                     List.of(), "", List.of(), Map.of("HTTPS_PROXY", proxy, "NO_PROXY", "near.example"));
             for (String direct : List.of("https://localhost:5000/", "https://near.example/", "http://far.example/")) {
-                assertThat(routes.proxyFor(URI.create(direct))).isEmpty();
+                assertThat(routes.proxies().select(URI.create(direct))).isEmpty();
             }
             assertThatIOException()
-                    .isThrownBy(() -> routes.proxyFor(URI.create("https://far.example/")))
+                    .isThrownBy(() -> routes.proxies().select(URI.create("https://far.example/")))
                     .withMessageContaining("registry.proxy")
                     .withMessageNotContaining("secret");
         }

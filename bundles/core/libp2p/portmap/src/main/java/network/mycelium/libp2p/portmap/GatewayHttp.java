@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
 
 /// HTTP for UPnP. It contacts only the gateway, follows no redirect, and limits the time and size of a response.
 ///
+/// It does not use `WebClient`, which writes headers and body separately: some routers read only the first packet of
+/// a request. It never uses a proxy.
+///
 /// @param timeout for a whole request
 record GatewayHttp(Route route, Duration timeout) {
     static final int MAX_RESPONSE = 128 << 10;

@@ -1,14 +1,12 @@
 package network.mycelium.telemetry.provider.collect;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.InterruptedIOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -17,13 +15,19 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.zip.GZIPInputStream;
+import network.mycelium.support.web.CheckedInput;
+import network.mycelium.support.web.WebClient;
+import network.mycelium.support.web.WebRequest;
+import network.mycelium.support.web.WebResponse;
 import network.mycelium.telemetry.core.exposition.Exposition;
 import network.mycelium.telemetry.core.exposition.SeriesTable;
 
-/// Reads an exporter once, within limits on time and size. It contacts no address but that of the target.
+/// Reads an exporter once, within limits on time and size. It follows no redirect.
 final class ExporterRequest {
     /// Applies before and after decompression.
     static final int MAX_MIB = 16;
+
+    private static final WebClient CLIENT = WebClient.ofHost();
 
     private ExporterRequest() {}
 
@@ -61,66 +65,39 @@ final class ExporterRequest {
     }
 
     private static void exchange(ScrapeTarget target, SeriesTable table) throws IOException {
-        var connection = (HttpURLConnection) target.url().toURL().openConnection(Proxy.NO_PROXY);
-        try {
-            connection.setInstanceFollowRedirects(false);
-            connection.setUseCaches(false);
-            connection.setRequestProperty("Accept", "text/plain;version=0.0.4,application/openmetrics-text;q=0.5");
-            connection.setRequestProperty("Accept-Encoding", "gzip");
-            // A kept connection would need a thread of the JDK that outlives this bundle.
-            connection.setRequestProperty("Connection", "close");
-            connection.setRequestProperty(
-                    "X-Prometheus-Scrape-Timeout-Seconds",
-                    Double.toString(target.timeout().toMillis() / 1e3));
-            int status = connection.getResponseCode();
-            if (status != HttpURLConnection.HTTP_OK) {
+        // The caller limits the time of the whole request.
+        var request = new WebRequest("GET", target.url(), Duration.ZERO)
+                .withoutKeepAlive()
+                .header("Accept", "text/plain;version=0.0.4,application/openmetrics-text;q=0.5")
+                .header("Accept-Encoding", "gzip")
+                .header(
+                        "X-Prometheus-Scrape-Timeout-Seconds",
+                        Double.toString(target.timeout().toMillis() / 1e3));
+        try (WebResponse response = CLIENT.send(request)) {
+            int status = response.status();
+            if (status != 200) {
                 throw new IOException(
                         "HTTP status " + status + (status / 100 == 3 ? "; redirects are not followed" : ""));
             }
-            var sent = new LimitedInput(connection.getInputStream());
-            boolean packed = "gzip".equalsIgnoreCase(connection.getContentEncoding());
-            try (InputStream body = packed ? new LimitedInput(new GZIPInputStream(sent)) : sent) {
-                var format = Exposition.Format.of(Objects.requireNonNullElse(connection.getContentType(), ""));
+            InputStream sent = limited(response.content());
+            boolean packed =
+                    "gzip".equalsIgnoreCase(response.header("Content-Encoding").orElse(""));
+            try (InputStream body = packed ? limited(new GZIPInputStream(sent)) : sent) {
+                var format =
+                        Exposition.Format.of(response.header("Content-Type").orElse(""));
                 Exposition.read(new InputStreamReader(body, StandardCharsets.UTF_8), format, table);
             }
-            // The JDK takes an early end for a regular one, and a number that is cut off still parses.
-            if (!packed && sent.count < connection.getContentLengthLong()) {
-                throw new IOException("the response is incomplete");
-            }
-        } finally {
-            connection.disconnect();
         }
     }
 
-    private static final class LimitedInput extends FilterInputStream {
-        long count;
-
-        LimitedInput(InputStream in) {
-            super(in);
-        }
-
-        @Override
-        public int read() throws IOException {
-            int value = in.read();
-            add(value < 0 ? 0 : 1);
-            return value;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int size = in.read(buffer, offset, length);
-            add(Math.max(0, size));
-            return size;
-        }
-
-        private void add(int bytes) throws IOException {
-            count += bytes;
+    private static InputStream limited(InputStream in) {
+        return new CheckedInput(in, (count, _) -> {
             if (count > MAX_MIB << 20) {
                 throw new IOException("the response exceeds the limit of " + MAX_MIB + " MiB");
             }
             if (Thread.currentThread().isInterrupted()) {
                 throw new InterruptedIOException();
             }
-        }
+        });
     }
 }

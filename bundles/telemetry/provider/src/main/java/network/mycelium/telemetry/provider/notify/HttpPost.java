@@ -3,24 +3,24 @@ package network.mycelium.telemetry.provider.notify;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.net.Authenticator;
-import java.net.HttpRetryException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.Base64;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import network.mycelium.node.command.Json;
+import network.mycelium.support.web.WebClient;
+import network.mycelium.support.web.WebRequest;
+import network.mycelium.support.web.WebResponse;
 import network.mycelium.telemetry.channel.DeliveryException;
 import network.mycelium.telemetry.channel.Receiver;
 import network.mycelium.telemetry.core.tls.CertificateAuthorities;
 
-/// Posts JSON to a receiver. It avoids `java.net.http`, whose first request takes 36 MB of memory.
+/// Posts JSON to a receiver.
 final class HttpPost {
+    private static final WebClient CLIENT = WebClient.ofHost();
     /// The dispatcher's interrupt normally comes first.
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private HttpPost() {}
 
@@ -59,37 +59,27 @@ final class HttpPost {
     }
 
     private static int post(Receiver receiver, URI url, byte[] body) throws IOException, DeliveryException {
-        var connection = (HttpURLConnection) url.toURL().openConnection();
-        try {
-            if (connection instanceof HttpsURLConnection tls) {
-                tls.setSSLSocketFactory(CertificateAuthorities.sockets(receiver.setting("ca")));
-            }
-            connection.setRequestMethod("POST");
-            connection.setInstanceFollowRedirects(false);
-            connection.setConnectTimeout(TIMEOUT_MILLIS);
-            connection.setReadTimeout(TIMEOUT_MILLIS);
-            connection.setRequestProperty("Content-Type", "application/json");
-            connection.setRequestProperty("User-Agent", "Mycelium");
-            // An idle connection would keep a thread of the JDK alive.
-            connection.setRequestProperty("Connection", "close");
-            // The JDK pools a connection unless the receiver confirms the close, and the next request would race with
-            // that close. It shares none between two authenticators.
-            connection.setAuthenticator(new Authenticator() {});
-            if (receiver.secret().isPresent()) {
-                connection.setRequestProperty("Authorization", authorization(receiver));
-            }
-            connection.setDoOutput(true);
-            // Without streaming, the client repeats a request whose response is lost.
-            connection.setFixedLengthStreamingMode(body.length);
-            try (OutputStream out = connection.getOutputStream()) {
-                out.write(body);
-            }
-            return connection.getResponseCode();
-        } catch (HttpRetryException e) {
-            return e.responseCode();
-        } finally {
-            connection.disconnect();
+        var request = new WebRequest("POST", url, TIMEOUT)
+                .withoutKeepAlive()
+                .header("Content-Type", "application/json")
+                .header("User-Agent", "Mycelium")
+                .body(WebRequest.Body.of(body));
+        if (receiver.secret().isPresent()) {
+            request.header("Authorization", authorization(receiver));
         }
+        try (WebResponse response = client(receiver.setting("ca")).send(request)) {
+            return response.status();
+        }
+    }
+
+    /// @param authorities the only ones to trust, in PEM format; empty for the host's
+    private static WebClient client(String authorities) {
+        return authorities.isEmpty()
+                ? CLIENT
+                : new WebClient(
+                        CLIENT.proxies(),
+                        () -> CertificateAuthorities.sockets(authorities),
+                        "the channel trusts only those of its CA file");
     }
 
     private static String authorization(Receiver receiver) throws DeliveryException {

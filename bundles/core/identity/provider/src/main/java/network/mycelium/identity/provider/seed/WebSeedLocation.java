@@ -1,27 +1,21 @@
 package network.mycelium.identity.provider.seed;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpRetryException;
-import java.net.HttpURLConnection;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import network.mycelium.identity.core.seed.SeedText;
 import network.mycelium.identity.provider.seed.SeedLocation.Found;
 import network.mycelium.node.text.TextFile;
+import network.mycelium.support.web.WebClient;
+import network.mycelium.support.web.WebRequest;
+import network.mycelium.support.web.WebResponse;
 
 /// A document on a web server, read by GET and written by PUT with a condition (RFC 9110, section 13).
-///
-/// By the client that every Java has. `java.net.http` would be a module more in each node's runtime, and its
-/// first request takes 36 MB of memory, not 4.
 final class WebSeedLocation implements SeedLocation {
+    private static final WebClient CLIENT = WebClient.ofHost();
     private static final int MAX_REDIRECTS = 5;
-    private static final int PRECONDITION_FAILED = 412;
-    private static final int TEMPORARY_REDIRECT = 307;
-    private static final int PERMANENT_REDIRECT = 308;
     /// No server gives this one.
     private static final String NO_TAG = "\"mycelium-no-such-text\"";
 
@@ -41,70 +35,28 @@ final class WebSeedLocation implements SeedLocation {
 
     @Override
     public Found read() throws IOException {
-        return SeedLocation.timed(timeout, () -> get(uri, MAX_REDIRECTS));
-    }
-
-    private Found get(URI from, int redirects) throws IOException {
-        HttpURLConnection connection = open(from);
-        try {
-            int status = connection.getResponseCode();
-            return switch (status) {
-                case HttpURLConnection.HTTP_OK -> {
-                    String tag = connection.getHeaderField("ETag");
-                    yield new Found(Optional.of(body(connection)), tag == null ? "" : tag);
-                }
-                case HttpURLConnection.HTTP_NOT_FOUND, HttpURLConnection.HTTP_GONE -> new Found(Optional.empty(), "");
-                case HttpURLConnection.HTTP_MOVED_PERM,
-                        HttpURLConnection.HTTP_MOVED_TEMP,
-                        HttpURLConnection.HTTP_SEE_OTHER,
-                        TEMPORARY_REDIRECT,
-                        PERMANENT_REDIRECT -> {
-                    if (redirects == 0) {
-                        throw new IOException("it redirects more than %d times".formatted(MAX_REDIRECTS));
-                    }
-                    yield get(redirected(from, connection.getHeaderField("Location")), redirects - 1);
-                }
-                default -> throw new IOException("the web server answers " + status);
-            };
-        } finally {
-            connection.disconnect();
-        }
-    }
-
-    /// Never from https to what anybody on the way can change.
-    private static URI redirected(URI from, String location) throws IOException {
-        try {
-            URI to = from.resolve(new URI(String.valueOf(location)));
-            if ("https".equals(to.getScheme()) || "http".equals(to.getScheme()) && "http".equals(from.getScheme())) {
-                return to;
+        return SeedLocation.timed(timeout, () -> {
+            try (WebResponse response = CLIENT.send(request("GET").followRedirects(MAX_REDIRECTS))) {
+                return switch (response.status()) {
+                    case 200 ->
+                        new Found(
+                                Optional.of(text(response)),
+                                response.header("ETag").orElse(""));
+                    case 404, 410 -> new Found(Optional.empty(), "");
+                    default -> throw new IOException("the web server answers " + response.status());
+                };
             }
-        } catch (URISyntaxException e) {
-            throw new IOException("it redirects to an invalid address", e);
-        }
-        throw new IOException("it redirects to %s, which is not followed".formatted(location));
+        });
     }
 
-    /// The sender of a request that is sent on is another server's business.
-    private HttpURLConnection open(URI to) throws IOException {
-        var connection = (HttpURLConnection) to.toURL().openConnection();
-        connection.setInstanceFollowRedirects(false);
-        connection.setUseCaches(false);
-        connection.setConnectTimeout((int) timeout.toMillis());
-        connection.setReadTimeout((int) timeout.toMillis());
-        if (!authorization.isEmpty() && to.equals(uri)) {
-            connection.setRequestProperty("Authorization", authorization);
-        }
-        return connection;
+    private WebRequest request(String method) {
+        var request = new WebRequest(method, uri, timeout);
+        return authorization.isEmpty() ? request : request.header("Authorization", authorization);
     }
 
-    private static String body(HttpURLConnection connection) throws IOException {
-        try (InputStream in = connection.getInputStream()) {
-            byte[] bytes = in.readNBytes(SeedText.MAX_SIZE + 1);
-            if (bytes.length > SeedText.MAX_SIZE) {
-                throw new IOException("the response exceeds the limit of a seed spore, 64 KiB");
-            }
-            return TextFile.decode(bytes, "the seed spore");
-        }
+    private static String text(WebResponse response) throws IOException {
+        byte[] bytes = response.bytes(SeedText.MAX_SIZE, "the response exceeds the limit of a seed spore, 64 KiB");
+        return TextFile.decode(bytes, "the seed spore");
     }
 
     @Override
@@ -131,38 +83,20 @@ final class WebSeedLocation implements SeedLocation {
 
     private boolean put(String condition, String tag, String text) throws IOException {
         return SeedLocation.timed(timeout, () -> {
-            byte[] body = text.getBytes(StandardCharsets.UTF_8);
-            HttpURLConnection connection = open(uri);
-            try {
-                connection.setRequestMethod("PUT");
-                connection.setDoOutput(true);
-                connection.setRequestProperty("Content-Type", "text/plain; charset=utf-8");
-                connection.setRequestProperty(condition, tag);
-                // Else the client sends it again by itself when an answer is lost.
-                connection.setFixedLengthStreamingMode(body.length);
-                try (var out = connection.getOutputStream()) {
-                    out.write(body);
-                }
-                return isWritten(status(connection));
-            } finally {
-                connection.disconnect();
+            try (WebResponse response = CLIENT.send(request("PUT")
+                    .header("Content-Type", "text/plain; charset=utf-8")
+                    .header(condition, tag)
+                    .body(WebRequest.Body.of(text.getBytes(StandardCharsets.UTF_8))))) {
+                return isWritten(response.status());
             }
         });
     }
 
-    private static int status(HttpURLConnection connection) throws IOException {
-        try {
-            return connection.getResponseCode();
-        } catch (HttpRetryException e) {
-            return e.responseCode();
-        }
-    }
-
     private static boolean isWritten(int status) throws IOException {
         return switch (status) {
-            case HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_CREATED, HttpURLConnection.HTTP_NO_CONTENT -> true;
-            case PRECONDITION_FAILED, HttpURLConnection.HTTP_CONFLICT -> false;
-            case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
+            case 200, 201, 204 -> true;
+            case 409, 412 -> false;
+            case 401, 403 ->
                 throw new IOException("the web server does not let this node write there (%d)".formatted(status));
             default -> throw new IOException("the web server answers %d to PUT".formatted(status));
         };

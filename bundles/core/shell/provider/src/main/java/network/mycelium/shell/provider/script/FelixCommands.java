@@ -3,6 +3,7 @@ package network.mycelium.shell.provider.script;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -10,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.shell.provider.command.CommandFailure;
+import network.mycelium.support.web.WebClient;
+import network.mycelium.support.web.WebRequest;
 import org.apache.felix.service.command.CommandSession;
 import org.apache.felix.service.command.Descriptor;
 import org.apache.felix.service.command.Parameter;
@@ -38,6 +41,10 @@ import org.osgi.service.component.annotations.Component;
             "osgi.command.function=refresh"
         })
 public final class FelixCommands {
+    private static final WebClient CLIENT = WebClient.ofHost();
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final int MAX_REDIRECTS = 20;
+
     private final BundleContext framework;
 
     @Activate
@@ -51,8 +58,8 @@ public final class FelixCommands {
         each(
                 "install",
                 locations,
-                location -> ids.add(Long.toString(
-                        framework.installBundle(url(session, location)).getBundleId())));
+                location -> ids.add(
+                        Long.toString(installFrom(url(session, location)).getBundleId())));
         return (ids.size() == 1 ? "Bundle ID: " : "Bundle IDs: ") + String.join(", ", ids);
     }
 
@@ -75,7 +82,7 @@ public final class FelixCommands {
         int options = (isTransient ? Bundle.START_TRANSIENT : 0) | (policy ? Bundle.START_ACTIVATION_POLICY : 0);
         each("start", bundles, name -> {
             Bundle bundle = name.contains(":") || name.contains("/") || name.endsWith(".jar")
-                    ? framework.installBundle(url(session, name))
+                    ? installFrom(url(session, name))
                     : find(name);
             bundle.start(options);
         });
@@ -104,7 +111,7 @@ public final class FelixCommands {
             @Descriptor("id or symbolic name") Object bundle,
             @Descriptor("file or URL") String location) {
         each("update", new Object[] {bundle}, one -> {
-            try (InputStream in = URI.create(url(session, location)).toURL().openStream()) {
+            try (InputStream in = open(url(session, location))) {
                 find(one).update(in);
             }
         });
@@ -176,6 +183,26 @@ public final class FelixCommands {
                             : "Several bundles are named %s; use an id: %s.".formatted(name, found));
         }
         return found.getFirst();
+    }
+
+    /// The framework would download without the node's proxy and certificate authorities.
+    private Bundle installFrom(String url) throws BundleException, IOException {
+        if (!isWeb(url) || framework.getBundle(url) != null) {
+            return framework.installBundle(url);
+        }
+        try (InputStream in = open(url)) {
+            return framework.installBundle(url, in);
+        }
+    }
+
+    private static InputStream open(String url) throws IOException {
+        return isWeb(url)
+                ? CLIENT.open(new WebRequest("GET", URI.create(url), TIMEOUT).followRedirects(MAX_REDIRECTS))
+                : URI.create(url).toURL().openStream();
+    }
+
+    private static boolean isWeb(String url) {
+        return url.matches("https?:.*");
     }
 
     private static String url(CommandSession session, String location) {
