@@ -44,8 +44,7 @@ final class ResultSigner {
                 private String job(Arguments a) throws Exception {
                     var action = new Action("wasm", "wasi-1", new Action.Executable(add(a.text("A"))), List.of(),
                             Map.of(), Map.of("books", add(a.text("B"))), Action.Limits.DEFAULT, "");
-                    var job = new JobBody(action, Optional.empty(), Map.of(), 3, 0, Optional.empty(), 1,
-                            "count.wasm", Map.of("books", "books/"));
+                    var job = JobBody.builder(action).verify(3).nonce(1).name("count.wasm").inputNames(Map.of("books", "books/")).build();
                     return service(Capsules.class).sign(job, List.of()).id().toString();
                 }
 

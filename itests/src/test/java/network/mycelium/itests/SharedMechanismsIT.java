@@ -57,4 +57,16 @@ class SharedMechanismsIT {
     void one_class_reads_protobuf_by_hand() throws IOException {
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");
     }
+
+    /// The two that remain compare other things than the labels of nodes.
+    @Test
+    void one_class_matches_the_labels_of_nodes() throws IOException {
+        assertThat(filesWith("entrySet\\(\\)\\s*\\.containsAll\\(")).containsExactly("Discovery", "TraefikObjects");
+    }
+
+    @Test
+    void one_class_converts_amounts_for_the_inventory() throws IOException {
+        assertThat(filesWith("put\\(\\s*Resource\\.PROCESSORS|Map\\.of\\(\\s*Resource\\.PROCESSORS"))
+                .isEmpty();
+    }
 }

@@ -203,17 +203,7 @@ public final class BackupCommands implements CommandGroup {
         Director director = node.nodes().director();
         if (director.directives().stream().noneMatch(one -> one.key().equals(COMPONENT))) {
             director.direct(
-                    new Directive(
-                            COMPONENT,
-                            "",
-                            Directive.Selector.EVERY,
-                            Directive.ALL,
-                            0,
-                            Optional.empty(),
-                            Instant.now().plus(FOREVER),
-                            0,
-                            List.of()),
-                    true);
+                    Directive.builder(COMPONENT, Instant.now().plus(FOREVER)).build(), true);
         }
         return notes
                 + (waits()

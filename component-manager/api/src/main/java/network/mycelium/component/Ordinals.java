@@ -36,24 +36,13 @@ public final class Ordinals {
                 .map(home -> new Home(0, home.peer(), home.generation(), home.start()))
                 .toList();
         Spread spread = whole.spread();
-        return new Directive(
-                whole.component(),
-                whole.versions(),
-                whole.selector(),
-                1,
-                whole.priority(),
-                whole.rollout(),
-                whole.expires(),
-                whole.sequence(),
-                whole.issued(),
-                whole.signers(),
-                settings,
-                whole.once(),
-                instance,
-                whole.needs(),
-                new Spread(spread.label(), spread.most(), spread.perNode(), ReplicaLayout.ONE_ORDINAL),
-                whole.prefer(),
-                whole.state().with(homes));
+        return whole.toBuilder()
+                .count(1)
+                .settings(settings)
+                .instance(instance)
+                .spread(new Spread(spread.label(), spread.most(), spread.perNode(), ReplicaLayout.ONE_ORDINAL))
+                .state(whole.state().with(homes))
+                .build();
     }
 
     /// The key of the signed directive that a directive is, or is derived from.

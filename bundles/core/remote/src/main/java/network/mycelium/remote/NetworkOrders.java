@@ -26,6 +26,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.Secrets;
+import network.mycelium.node.resources.NodeSelector;
 import network.mycelium.shell.Orders;
 import network.mycelium.shell.Shell;
 import network.mycelium.support.loop.ControlLoop;
@@ -190,8 +191,7 @@ public final class NetworkOrders implements Orders {
 
     private static boolean selects(Order order, Member member) {
         return (order.nodes().isEmpty() || member.keys().anyMatch(order.nodes()::contains))
-                && (order.roles().isEmpty() || order.roles().stream().anyMatch(member.roles()::contains))
-                && member.labels().entrySet().containsAll(order.labels().entrySet());
+                && NodeSelector.of(order.roles(), order.labels()).selects(member.roles(), member.labels());
     }
 
     @Override

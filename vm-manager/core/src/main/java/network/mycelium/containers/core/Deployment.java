@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mycelium.node.resources.ResourceAmounts;
 
 /// What somebody wants to run: one image in a number of containers, which are one service. Made by [Document], which
 /// checks it.
@@ -155,7 +156,19 @@ public record Deployment(
 
     /// What a node reserves for one replica, with its init containers and sidecars.
     public Requests requests() {
-        return pod.requests(resources.requests());
+        return pod.peak(resources, Resources::requests, Requests::plus, Requests::max);
+    }
+
+    /// Its requests and its GPUs, in the units of the node's inventory.
+    public ResourceAmounts reserved() {
+        Requests requests = requests();
+        return ResourceAmounts.ofCpusAndMiB(requests.processors(), requests.memoryMiB())
+                .withGpus(resources.gpus());
+    }
+
+    /// The limits of one replica, with its init containers and sidecars.
+    public ResourceAmounts limits() {
+        return pod.peak(resources, Resources::limits, ResourceAmounts::plus, ResourceAmounts::max);
     }
 
     /// The images of all its containers, the main one first.

@@ -2,6 +2,7 @@ package network.mycelium.containers.core;
 
 import java.util.List;
 import java.util.Map;
+import network.mycelium.node.resources.NodeSelector;
 
 /// Which nodes may run it, and which of them had better.
 ///
@@ -21,6 +22,11 @@ public record Placement(
         String grant,
         List<String> architectures,
         List<String> imageArchitectures) {
+    /// The roles and labels that it requires.
+    public NodeSelector selector() {
+        return NodeSelector.of(roles, labels);
+    }
+
     /// The architectures that it asks for and its images have; empty for any.
     ///
     /// @throws IllegalArgumentException if there is none

@@ -1,6 +1,8 @@
 package network.mycelium.containers.core;
 
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The containers of a replica besides the main one, and the settings that all of them share.
@@ -20,10 +22,10 @@ public record Pod(
         return Stream.concat(initContainers.stream(), sidecars.stream()).toList();
     }
 
-    /// What a node reserves for a replica. An init container runs alone, so only the largest one counts.
-    public Requests requests(Requests main) {
-        Requests running =
-                sidecars.stream().map(each -> each.resources().requests()).reduce(main, Requests::plus);
-        return initContainers.stream().map(each -> each.resources().requests()).reduce(running, Requests::max);
+    /// The most that a replica uses at once: the main container with its sidecars, or one init container, which runs
+    /// alone.
+    <T> T peak(Resources main, Function<Resources, T> amount, BinaryOperator<T> plus, BinaryOperator<T> max) {
+        T running = sidecars.stream().map(Companion::resources).map(amount).reduce(amount.apply(main), plus);
+        return initContainers.stream().map(Companion::resources).map(amount).reduce(running, max);
     }
 }

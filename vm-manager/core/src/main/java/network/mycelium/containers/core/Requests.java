@@ -1,6 +1,6 @@
 package network.mycelium.containers.core;
 
-/// The capacity that a node reserves.
+/// The capacity that a node reserves, as the document states it. Its text is part of a container's ID.
 ///
 /// @param processors CPUs, such as 0.5
 public record Requests(long memoryMiB, double processors) {

@@ -19,10 +19,10 @@ public record JobRequest(JobBody body, boolean cache, Optional<String> grant) {
     /// The profile of a container image.
     public static final String OCI = "oci-1";
 
-    /// Refuses null.
+    /// Refuses null. An empty ID means no grant.
     public JobRequest {
         Objects.requireNonNull(body, "body");
-        Objects.requireNonNull(grant, "grant");
+        grant = Objects.requireNonNull(grant, "grant").filter(id -> !id.isEmpty());
     }
 
     /// A request that uses the cache unless the program is an image, and obtains its own grants.

@@ -117,16 +117,11 @@ final class Inference {
                             0),
                     "");
             String name = request.model() + " v" + request.version().number();
-            var body = new JobBody(
-                    action,
-                    Optional.empty(),
-                    Map.of(),
-                    1,
-                    0,
-                    Optional.empty(),
-                    nonce,
-                    name,
-                    Map.of(INPUT, request.inputName()));
+            var body = JobBody.builder(action)
+                    .nonce(nonce)
+                    .name(name)
+                    .inputNames(Map.of(INPUT, request.inputName()))
+                    .build();
             return jobs.submit(new JobRequest(body, false, Optional.empty())).id();
         } finally {
             // The job has its own pin.

@@ -223,25 +223,23 @@ public final class NetworkCommands implements CommandGroup {
     public static Directive directive(Arguments arguments, Function<String, Optional<Directive>> present) {
         String[] parts = arguments.text("COMPONENT").split("@", 2);
         var key = InstanceCodec.Key.parse(parts[0]);
-        var asked = new Directive(
-                key.component(),
-                parts.length == 2 ? parts[1] : "",
-                new Directive.Selector(
+        Directive asked = Directive.builder(key.component(), Instant.now().plus(Duration.ofHours(hours(arguments))))
+                .versions(parts.length == 2 ? parts[1] : "")
+                .selector(new Directive.Selector(
                         arguments.list("--roles", ""),
                         arguments.pairs("--labels"),
-                        new Directive.Resources(arguments.number("--memory"), arguments.number("--cpus"))),
-                count(arguments),
-                arguments.number("--priority"),
-                key.instance().isEmpty()
-                        ? rollout(arguments)
-                        : InstanceOptions.rollout(present.apply(parts[0]), arguments),
-                Instant.now().plus(Duration.ofHours(hours(arguments))),
-                0,
-                Instant.EPOCH,
-                List.of(),
-                settings(arguments),
-                once(arguments));
-        return InstanceOptions.with(asked.with(lifecycle(arguments)), key.instance(), arguments);
+                        new Directive.Resources(arguments.number("--memory"), arguments.number("--cpus"))))
+                .count(count(arguments))
+                .priority(arguments.number("--priority"))
+                .rollout(
+                        key.instance().isEmpty()
+                                ? rollout(arguments)
+                                : InstanceOptions.rollout(present.apply(parts[0]), arguments))
+                .settings(settings(arguments))
+                .once(once(arguments))
+                .lifecycle(lifecycle(arguments))
+                .build();
+        return InstanceOptions.with(asked, key.instance(), arguments);
     }
 
     private static Lifecycle lifecycle(Arguments arguments) {

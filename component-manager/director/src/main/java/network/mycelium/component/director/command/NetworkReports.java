@@ -276,8 +276,7 @@ public final class NetworkReports implements CommandGroup {
         // What resources and architecture it has, an unreachable node does not report.
         Set<String> roles = new HashSet<>(node.roles());
         roles.addAll(member.roles());
-        if (!Architectures.requiring(directive.selector(), List.of())
-                .selects(roles, member.labels(), directive.selector().least())) {
+        if (!directive.selector().nodes().selects(roles, member.labels())) {
             return Optional.empty();
         }
         if (member.isGuest()) {

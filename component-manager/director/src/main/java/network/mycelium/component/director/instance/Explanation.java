@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
@@ -20,6 +21,7 @@ import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.Placement;
 import network.mycelium.component.director.member.PolicyReport;
 import network.mycelium.component.director.state.StateView;
+import network.mycelium.node.resources.NodeSelector;
 
 /// Why a directive places something on some members and not on others.
 public final class Explanation {
@@ -137,11 +139,11 @@ public final class Explanation {
             return "needs the architecture %s, and %s"
                     .formatted(
                             String.join(" or ", Architectures.required(directive.selector())),
-                            one.architecture().isEmpty()
-                                    ? "runs an older version that reports none"
-                                    : "has " + one.architecture());
+                            one.architecture()
+                                    .map(name -> "has " + name)
+                                    .orElse("runs an older version that reports none"));
         }
-        String unselected = unselected(one, LiveMember.plain(directive.selector()));
+        String unselected = unselected(one, directive.selector());
         if (!unselected.isEmpty()) {
             return unselected;
         }
@@ -152,20 +154,18 @@ public final class Explanation {
     }
 
     private static String unselected(LiveMember one, Selector selector) {
-        if (!selector.roles().isEmpty() && selector.roles().stream().noneMatch(one.roles()::contains)) {
+        NodeSelector nodes = selector.nodes();
+        if (!nodes.acceptsRoles(one.roles())) {
             return "needs the role %s, and has %s"
                     .formatted(
                             String.join(" or ", selector.roles()), one.roles().isEmpty() ? "none" : joined(one));
         }
-        for (var label : selector.labels().entrySet()) {
-            String has = one.member().labels().get(label.getKey());
-            if (!label.getValue().equals(has)) {
-                return "needs %s=%s, and has %s"
-                        .formatted(
-                                label.getKey(),
-                                label.getValue(),
-                                has == null ? "no " + label.getKey() : label.getKey() + "=" + has);
-            }
+        Optional<String> missing = nodes.missingLabel(one.member().labels());
+        if (missing.isPresent()) {
+            String key = missing.get();
+            String value = one.member().labels().get(key);
+            return "needs %s=%s, and has %s"
+                    .formatted(key, nodes.labels().get(key), value == null ? "no " + key : key + "=" + value);
         }
         Resources has = one.state().resources();
         Resources least = selector.least();

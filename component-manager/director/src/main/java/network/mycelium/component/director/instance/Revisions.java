@@ -39,16 +39,13 @@ public final class Revisions {
                         by.failures(),
                         by.paused(),
                         by.order()));
-        return new Directive(
-                instance.key(),
-                of(instance.settings()),
-                instance.selector(),
-                instance.count(),
-                instance.priority(),
-                rollout,
-                instance.expires(),
-                instance.sequence(),
-                instance.issued(),
-                instance.signers());
+        return Directive.builder(instance.key(), instance.expires())
+                .versions(of(instance.settings()))
+                .selector(instance.selector())
+                .count(instance.count())
+                .priority(instance.priority())
+                .rollout(rollout)
+                .signed(instance.sequence(), instance.issued(), instance.signers())
+                .build();
     }
 }

@@ -228,8 +228,6 @@ final class SharedDataNodes {
 
     /// Whether two require different values of a label. Then each means the path of its own nodes.
     private static boolean areApart(Directive one, Directive other) {
-        Map<String, String> labels = LiveMember.plain(other.selector()).labels();
-        return LiveMember.plain(one.selector()).labels().entrySet().stream()
-                .anyMatch(label -> !label.getValue().equals(labels.getOrDefault(label.getKey(), label.getValue())));
+        return one.selector().nodes().contradicts(other.selector().nodes());
     }
 }

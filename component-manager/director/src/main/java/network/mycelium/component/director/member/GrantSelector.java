@@ -3,14 +3,11 @@ package network.mycelium.component.director.member;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
-import network.mycelium.component.Directive.Selector;
 import network.mycelium.node.resources.Grants;
 
 /// Selects members by [Grants#LABEL]. Each member reports the grants that it provides as `ID@HOLDER`.
@@ -25,16 +22,6 @@ public final class GrantSelector {
     /// The ID of the grant in which a directive runs.
     public static Optional<String> grant(Directive directive) {
         return Optional.ofNullable(directive.selector().labels().get(Grants.LABEL));
-    }
-
-    /// The selector without its grant.
-    public static Selector rest(Selector selector) {
-        if (!selector.labels().containsKey(Grants.LABEL)) {
-            return selector;
-        }
-        Map<String, String> labels = new HashMap<>(selector.labels());
-        labels.remove(Grants.LABEL);
-        return new Selector(selector.roles(), labels, selector.least());
     }
 
     /// Whether the directive names no grant, or the member provides it to one of the signers. A directive that is not

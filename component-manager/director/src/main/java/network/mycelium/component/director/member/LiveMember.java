@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
-import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Ignored;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.statement.Versions;
 import network.mycelium.identity.Member;
 import network.mycelium.node.command.Access;
+import network.mycelium.node.resources.NodeSelector;
 
 /// A member that is counted as living, and what it last said of itself.
 ///
@@ -37,28 +37,27 @@ public record LiveMember(
 
     /// Whether a directive's selector selects it, and it takes part at all.
     public boolean isSelected(Directive directive) {
+        NodeSelector nodes = directive.selector().nodes();
         return accepts(directive.component())
                 && GrantSelector.selects(directive, state.offer())
-                && hasArchitecture(directive)
-                && plain(directive.selector()).selects(roles, member.labels(), state.resources());
-    }
-
-    /// A selector without the labels that members report themselves.
-    public static Selector plain(Selector selector) {
-        return Architectures.requiring(GrantSelector.rest(selector), List.of());
+                && hasArchitecture(directive, nodes)
+                && nodes.selects(roles, member.labels())
+                && state.resources().areAtLeast(directive.selector().least());
     }
 
     /// Empty if it runs an earlier release, or has not reported yet.
-    public String architecture() {
-        return state.status().getOrDefault(Architectures.LABEL, "");
+    public Optional<String> architecture() {
+        return label(Architectures.LABEL).filter(name -> !name.isEmpty());
     }
 
     /// Whether it has an architecture that the directive accepts. A member keeps its instances from a restart until
     /// its first report, and offers no room for others meanwhile.
     public boolean hasArchitecture(Directive directive) {
-        List<String> required = Architectures.required(directive.selector());
-        return required.isEmpty()
-                || (!architecture().isEmpty() && required.contains(architecture()))
+        return hasArchitecture(directive, directive.selector().nodes());
+    }
+
+    private boolean hasArchitecture(Directive directive, NodeSelector nodes) {
+        return nodes.acceptsArchitecture(architecture())
                 || (!directive.instance().isEmpty() && state.resources().equals(Directive.Resources.NONE));
     }
 

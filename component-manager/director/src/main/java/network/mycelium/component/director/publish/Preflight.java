@@ -10,14 +10,13 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
-import network.mycelium.component.Directive.Selector;
 import network.mycelium.component.Director.Running;
 import network.mycelium.component.director.member.GrantSelector;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NodeState;
 import network.mycelium.component.director.statement.Versions;
+import network.mycelium.node.resources.NodeSelector;
 
 /// Why a directive would do nothing now, or not what was meant: it selects nobody, no index has such a
 /// version, nobody runs what it changes from. Each says what there is.
@@ -57,7 +56,8 @@ public final class Preflight {
         if (living.stream().anyMatch(one -> one.isSelected(directive))) {
             return;
         }
-        Selector selector = LiveMember.plain(directive.selector());
+        NodeSelector selector = directive.selector().nodes();
+        Directive.Resources least = directive.selector().least();
         String what = "It selects no member that is reachable";
         if (none(living, one -> GrantSelector.selects(directive, one.state().offer()))) {
             all.add("%s: none provides the grant %2$s now. See `market why %2$s`."
@@ -66,35 +66,28 @@ public final class Preflight {
             all.add("%s: none has the architecture %s; there are: %s."
                     .formatted(
                             what,
-                            String.join(" or ", Architectures.required(directive.selector())),
-                            some(living.stream()
-                                    .map(one ->
-                                            one.architecture().isEmpty() ? "older versions" : one.architecture()))));
-        } else if (!selector.roles().isEmpty() && none(living, one -> has(one, selector))) {
+                            String.join(" or ", selector.architectures()),
+                            some(living.stream().map(one -> one.architecture().orElse("older versions")))));
+        } else if (!selector.roles().isEmpty() && none(living, one -> selector.acceptsRoles(one.roles()))) {
             all.add("%s: none has the role %s; there are: %s."
                     .formatted(
                             what,
                             String.join(" or ", selector.roles()),
                             some(living.stream().flatMap(one -> one.roles().stream()))));
         } else if (!selector.labels().isEmpty()
-                && none(
-                        living,
-                        one -> one.member()
-                                .labels()
-                                .entrySet()
-                                .containsAll(selector.labels().entrySet()))) {
+                && none(living, one -> selector.acceptsLabels(one.member().labels()))) {
             all.add("%s: none has the labels %s; there are: %s."
                     .formatted(
                             what,
                             labels(selector.labels()).collect(Collectors.joining(" and ")),
                             some(living.stream()
                                     .flatMap(one -> labels(one.member().labels())))));
-        } else if (none(living, one -> one.state().resources().areAtLeast(selector.least()))) {
+        } else if (none(living, one -> one.state().resources().areAtLeast(least))) {
             all.add("%s: none has %d MiB of memory and %d CPUs; there are: %s."
                     .formatted(
                             what,
-                            selector.least().memoryMiB(),
-                            selector.least().processors(),
+                            least.memoryMiB(),
+                            least.processors(),
                             some(living.stream()
                                     .map(one -> "%d MiB with %d"
                                             .formatted(
@@ -103,10 +96,6 @@ public final class Preflight {
         } else {
             all.add(what + ": no member with standard access meets all its requirements.");
         }
-    }
-
-    private static boolean has(LiveMember one, Selector selector) {
-        return selector.roles().stream().anyMatch(one.roles()::contains);
     }
 
     private static boolean none(Collection<LiveMember> living, Predicate<LiveMember> which) {

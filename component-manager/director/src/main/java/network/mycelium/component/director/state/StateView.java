@@ -194,24 +194,7 @@ public final class StateView {
                         .noneMatch(Binding::isMoving)) {
             return directive;
         }
-        return new Directive(
-                directive.component(),
-                directive.versions(),
-                directive.selector(),
-                directive.count(),
-                directive.priority(),
-                directive.rollout(),
-                directive.expires(),
-                directive.sequence(),
-                directive.issued(),
-                directive.signers(),
-                directive.settings(),
-                Directive.Once.NO,
-                directive.instance(),
-                directive.needs(),
-                directive.spread(),
-                directive.prefer(),
-                directive.state());
+        return directive.toBuilder().once(Directive.Once.NO).build();
     }
 
     /// By the present peer ids of their nodes.

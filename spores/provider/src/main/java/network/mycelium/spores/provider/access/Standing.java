@@ -1,15 +1,11 @@
 package network.mycelium.spores.provider.access;
 
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
-import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Ordinals;
 import network.mycelium.identity.Member;
-import network.mycelium.node.resources.Grants;
 
 /// What the signed deployments say about one member and one instance.
 public enum Standing {
@@ -30,15 +26,13 @@ public enum Standing {
 
     /// A member reports its architecture, grants and resources itself, so they prove nothing and are not checked.
     private static boolean selects(Director director, Directive.Selector selector, Member member) {
-        Map<String, String> labels = new HashMap<>(selector.labels());
-        labels.keySet().removeAll(Set.of(Architectures.LABEL, Grants.LABEL));
+
         Set<String> roles = new HashSet<>(member.roles());
         if (!selector.roles().isEmpty()) {
             director.nodes().stream()
                     .filter(node -> node.peer().equals(member.peer().toString()))
                     .forEach(node -> roles.addAll(node.roles()));
         }
-        return new Directive.Selector(selector.roles(), labels)
-                .selects(roles, member.labels(), Directive.Resources.NONE);
+        return selector.nodes().selects(roles, member.labels());
     }
 }

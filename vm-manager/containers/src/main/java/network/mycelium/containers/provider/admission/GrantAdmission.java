@@ -1,7 +1,6 @@
 package network.mycelium.containers.provider.admission;
 
 import java.math.BigDecimal;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -14,10 +13,10 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Requests;
 import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.core.document.Document;
-import network.mycelium.containers.provider.driver.ReplicaAmounts;
 import network.mycelium.node.resources.GrantSource;
 import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Resource;
+import network.mycelium.node.resources.ResourceAmounts;
 
 /// Checks before signing that this node holds a deployment's grant, and that the deployment's limits fit in it.
 final class GrantAdmission {
@@ -46,8 +45,9 @@ final class GrantAdmission {
         placement.put("grant", held.id());
         Map<Object, Object> limits =
                 new LinkedHashMap<>(fields.get("resources") instanceof Map<?, ?> set ? set : Map.of());
-        long memoryMiB = (held.amounts().getOrDefault(Resource.MEMORY, 0L) >> 20) / replicas(deployment);
-        long milliCpus = held.amounts().getOrDefault(Resource.PROCESSORS, 0L) / replicas(deployment);
+        ResourceAmounts amounts = ResourceAmounts.of(held.amounts());
+        long memoryMiB = (amounts.memoryBytes() >> 20) / replicas(deployment);
+        long milliCpus = amounts.milliCpus() / replicas(deployment);
         limits.putIfAbsent("memoryMiB", Math.max(MIN_MEMORY_MIB, memoryMiB));
         limits.putIfAbsent("processors", Math.max(MIN_MILLI_CPUS, milliCpus) / 1000.0);
         Map<String, Object> all = new LinkedHashMap<>(fields);
@@ -86,12 +86,10 @@ final class GrantAdmission {
                         || !each.placement()
                                 .grant()
                                 .equals(deployment.placement().grant()));
-        Map<Resource, Long> needed = new EnumMap<>(Resource.class);
-        for (Deployment each : inside.values()) {
-            ReplicaAmounts.of(each)
-                    .forEach((resource, amount) -> needed.merge(resource, amount * replicas(each), Long::sum));
-        }
-        needed.forEach((resource, amount) -> {
+        ResourceAmounts needed = inside.values().stream()
+                .map(each -> each.reserved().times(replicas(each)))
+                .reduce(ResourceAmounts.NONE, ResourceAmounts::plus);
+        needed.toMap().forEach((resource, amount) -> {
             long granted = held.amounts().getOrDefault(resource, 0L);
             if (amount > granted) {
                 throw new IllegalArgumentException(

@@ -243,35 +243,25 @@ public final class DeploymentDirectives {
         Placement placement = deployment.placement();
         ReplicaLayouts.check(document, all());
         Directive before = all().get(deployment.instance());
-        int gpus = (int) deployment.resources().devices().stream()
-                .filter(device -> device.startsWith(DEVICE))
-                .count();
+        int gpus = deployment.resources().gpus();
         // A job reserves capacity only while it runs, on the node that runs it.
         Requests reserved = deployment.job().isPresent() ? new Requests(0, 0) : deployment.requests();
         Directive.Spread spread = ReplicaLayouts.spread(deployment, Optional.ofNullable(before));
-        return new Directive(
-                        Directed.COMPONENT,
-                        "",
-                        selector(placement, before),
-                        places(deployment),
-                        deployment.serviceClass().priority(),
-                        before == null ? Optional.empty() : rollout(document, before),
-                        Instant.now().plus(FOREVER),
-                        0,
-                        Instant.EPOCH,
-                        List.of(),
-                        Directed.settings(document),
-                        // The nodes of a VM take its fences themselves.
-                        deployment.singleton() && !deployment.hasOwnFence() ? Once.FENCED : Once.NO)
-                .of(
-                        deployment.instance(),
-                        new Needs(
-                                reserved.memoryMiB(),
-                                reserved.processors(),
-                                gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)),
-                        spread,
-                        preferences(document))
-                .with(ReplicaLayouts.state(deployment, spread));
+        return Directive.builder(Directed.COMPONENT, Instant.now().plus(FOREVER))
+                .instance(deployment.instance())
+                .selector(selector(placement, before))
+                .count(places(deployment))
+                .priority(deployment.serviceClass().priority())
+                .rollout(before == null ? Optional.empty() : rollout(document, before))
+                .settings(Directed.settings(document))
+                // The nodes of a VM take its fences themselves.
+                .once(deployment.singleton() && !deployment.hasOwnFence() ? Once.FENCED : Once.NO)
+                .needs(new Needs(
+                        reserved.memoryMiB(), reserved.processors(), gpus == 0 ? Map.of() : Map.of(DEVICE, gpus)))
+                .spread(spread)
+                .prefer(preferences(document))
+                .state(ReplicaLayouts.state(deployment, spread))
+                .build();
     }
 
     private Selector selector(Placement placement, Directive before) {

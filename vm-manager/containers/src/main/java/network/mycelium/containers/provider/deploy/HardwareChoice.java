@@ -1,7 +1,7 @@
 package network.mycelium.containers.provider.deploy;
 
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -14,6 +14,7 @@ import network.mycelium.containers.core.Machine;
 import network.mycelium.containers.core.Machine.DataDisk;
 import network.mycelium.containers.machines.qemu.program.CpuModels;
 import network.mycelium.containers.machines.qemu.program.GuestPlatform;
+import network.mycelium.node.resources.NodeSelector;
 
 /// Chooses the CPU model of a VM from what the nodes report, and checks a change of its hardware.
 ///
@@ -29,12 +30,13 @@ record HardwareChoice(List<NodeReport> nodes, String architecture) {
     private static final long COMPARED_MIB_PER_MILLI = 12;
 
     static HardwareChoice of(List<NodeReport> all, Deployment deployment) {
-        List<String> roles = deployment.placement().roles();
+
         String architecture = ArchitectureChoice.ofVm(deployment);
+        var selector = new NodeSelector(deployment.placement().roles(), Map.of(), List.of(architecture));
         return new HardwareChoice(
                 all.stream()
-                        .filter(node -> List.of("", architecture).contains(Architectures.of(node)))
-                        .filter(node -> node.alive() && (roles.isEmpty() || !Collections.disjoint(roles, node.roles())))
+                        .filter(node -> !selector.excludesArchitecture(Architectures.find(node)))
+                        .filter(node -> node.alive() && selector.acceptsRoles(node.roles()))
                         .toList(),
                 architecture);
     }

@@ -53,18 +53,7 @@ public final class JobRuns {
                 || director.directives().stream().anyMatch(each -> each.key().equals(STORE))) {
             return Optional.empty();
         }
-        director.direct(
-                new Directive(
-                        STORE,
-                        "",
-                        Directive.Selector.EVERY,
-                        Directive.ALL,
-                        0,
-                        Optional.empty(),
-                        Instant.now().plus(FOREVER),
-                        0,
-                        List.of()),
-                true);
+        director.direct(Directive.builder(STORE, Instant.now().plus(FOREVER)).build(), true);
         return Optional.of("Directing spores to all nodes, because its Raft store records %s."
                 .formatted(deployment.job().isPresent() ? "the runs of jobs" : "which copies of a volume are in sync"));
     }

@@ -106,8 +106,7 @@ final class ServiceFacts implements AutoCloseable {
                 .toList();
         Map<String, String> labels =
                 identity.member(PeerId.parse(node)).map(Member::labels).orElse(Map.of());
-        return new Directive.Selector(placement.roles(), placement.labels())
-                .selects(roles, labels, Directive.Resources.NONE);
+        return placement.selector().selects(roles, labels);
     }
 
     private int wanted(Deployment deployment, Directive directive) {

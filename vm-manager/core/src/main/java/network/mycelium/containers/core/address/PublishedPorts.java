@@ -1,9 +1,7 @@
 package network.mycelium.containers.core.address;
 
 import java.util.Collection;
-import java.util.Map;
 import network.mycelium.containers.core.Deployment;
-import network.mycelium.containers.core.Placement;
 import network.mycelium.containers.core.Port;
 
 /// Checks that no node has to publish a port for two deployments.
@@ -14,7 +12,11 @@ public final class PublishedPorts {
     /// @throws IllegalArgumentException if one of them publishes the same port on nodes that both may select
     public static void check(Deployment deployment, Collection<Deployment> others) {
         for (Deployment other : others) {
-            if (other.key().equals(deployment.key()) || areApart(deployment.placement(), other.placement())) {
+            if (other.key().equals(deployment.key())
+                    || deployment
+                            .placement()
+                            .selector()
+                            .contradicts(other.placement().selector())) {
                 continue;
             }
             for (Port port : deployment.ports()) {
@@ -26,13 +28,5 @@ public final class PublishedPorts {
                 }
             }
         }
-    }
-
-    /// A node can have several roles, but only one value for a label.
-    private static boolean areApart(Placement one, Placement other) {
-        Map<String, String> labels = other.labels();
-        return one.labels().entrySet().stream()
-                .anyMatch(label ->
-                        !labels.getOrDefault(label.getKey(), label.getValue()).equals(label.getValue()));
     }
 }

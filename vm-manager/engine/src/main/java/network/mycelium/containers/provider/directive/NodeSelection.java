@@ -1,31 +1,23 @@
 package network.mycelium.containers.provider.directive;
 
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
-import network.mycelium.component.Architectures;
 import network.mycelium.component.Directive;
 import network.mycelium.component.Director;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.node.resources.Grants;
+import network.mycelium.node.resources.NodeSelector;
 
 /// Tells which members a deployment's `placement` rules out by their roles and labels. Thread-safe.
 public record NodeSelection(Director director, NetworkIdentity identity) {
     /// False for a member that this node does not know.
     public boolean excludes(Directive directive, String peer) {
-        Map<String, String> labels = new HashMap<>(directive.selector().labels());
-        // These are no labels of a member.
-        labels.keySet().removeAll(Set.of(Architectures.LABEL, Grants.LABEL));
-        var selector = new Directive.Selector(directive.selector().roles(), labels);
+        NodeSelector selector = directive.selector().nodes();
         return identity.member(PeerId.parse(peer))
-                .filter(member -> !selector.selects(
-                        selector.roles().isEmpty() ? Set.of() : roles(member),
-                        member.labels(),
-                        Directive.Resources.NONE))
+                .filter(member ->
+                        !selector.selects(selector.roles().isEmpty() ? Set.of() : roles(member), member.labels()))
                 .isPresent();
     }
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.containers.core.Companion;
@@ -15,6 +14,7 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Resources;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.provider.namespace.Quota.Resource;
+import network.mycelium.node.resources.ResourceAmounts;
 
 /// Divides the quota of one namespace among its deployments. This is a pure function of what is signed, so all nodes
 /// permit the same replicas, also when concurrent writers have signed more than the quota.
@@ -89,29 +89,17 @@ public final class QuotaLedger {
                 .filter(_ -> replicated == 0)
                 .map(vm -> (long) vm.diskGiB() << 30)
                 .orElse(0L);
-        long cpus = peak(deployment, each -> Math.round(each.processors() * 1000));
+        ResourceAmounts limits = deployment.limits();
+        long cpus = limits.milliCpus();
         return Map.of(
                 Resource.MEMORY,
-                copies * peak(deployment, each -> each.memoryMiB() << 20),
+                copies * limits.memoryBytes(),
                 Resource.CPUS,
                 copies * (cpus == 0 && deployment.machine().isPresent() ? 1000 : cpus),
                 Resource.REPLICAS,
                 1L,
                 Resource.VOLUMES,
                 volumes * quota.volumeSize() + replicated + copies * disk);
-    }
-
-    /// The limits of what runs at once: the main container with its sidecars, or one init container.
-    private static long peak(Deployment deployment, ToLongFunction<Resources> limit) {
-        long running = limit.applyAsLong(deployment.resources())
-                + deployment.pod().sidecars().stream()
-                        .map(Companion::resources)
-                        .mapToLong(limit)
-                        .sum();
-        return deployment.pod().initContainers().stream()
-                .map(Companion::resources)
-                .mapToLong(limit)
-                .reduce(running, Math::max);
     }
 
     static Stream<Resources> containers(Deployment deployment) {

@@ -50,7 +50,7 @@ public final class Claims {
     /// @throws UnfitException if there is no room, with both numbers
     /// @throws WaitingException if this node does not provide the deployment's grant
     void reserve(Deployment deployment, CleanupStack ends, Runnable restart) throws UnfitException, WaitingException {
-        Map<Resource, Long> amounts = ReplicaAmounts.of(deployment);
+        Map<Resource, Long> amounts = deployment.reserved().toMap();
         String purpose = "container " + deployment.instance();
         String grant = deployment.placement().grant();
         try {

@@ -69,4 +69,19 @@ class SpecsTest {
         assertThat(spec(deployment("a".repeat(55), ""), 1_234_567_890).hostname())
                 .contains("a".repeat(52) + "-1234567890");
     }
+
+    /// After an upgrade a node finds its containers by this ID, and would restart them all if it changed.
+    @Test
+    void the_id_of_a_container_is_that_of_earlier_releases() {
+        assertThat(Specs.id(deployment("web", ""), 1)).isEqualTo("web-c96f86f0");
+        assertThat(Specs.id(deployment("web", ", \"job\": {}"), 1)).isEqualTo("web-a904bea9");
+        assertThat(Specs.id(deployment("web", ", \"machine\": {\"diskGiB\": 1}"), 1))
+                .isEqualTo("web-e7086f5c");
+        Deployment pod = deployment("web", """
+                , "resources": {"memoryMiB": 64, "processors": 0.5}, "placement": {"grant": "r-1"},
+                "health": {"port": 80}, "setup": {"nonRoot": true}, "secrets": ["token"],
+                "volumes": [{"source": "data", "target": "/data"}], "sidecars": [{"name": "log", "image": "busybox"}]
+                """);
+        assertThat(Specs.id(pod, 1)).isEqualTo("web-85457ce6");
+    }
 }

@@ -105,14 +105,12 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
         return !member.revoked()
                 && member.access().compareTo(Access.STANDARD) >= 0
                 // An unreachable node reports no architecture.
-                && Architectures.requiring(selector, List.of()).selects(roles, member.labels(), selector.least());
+                && selector.nodes().selects(roles, member.labels());
     }
 
     /// A copy is on a node that can take over from it. A node that has just restarted keeps its copies.
     private static boolean mayRun(Directive directive, NodeReport node) {
-        List<String> required = Architectures.required(directive.selector());
-        String its = Architectures.of(node);
-        return required.isEmpty() || its.isEmpty() || required.contains(its);
+        return !directive.selector().nodes().excludesArchitecture(Architectures.find(node));
     }
 
     Set<String> reachable() {

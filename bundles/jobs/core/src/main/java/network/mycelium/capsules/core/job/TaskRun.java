@@ -106,7 +106,7 @@ final class TaskRun {
     }
 
     private long candidates(Runners runners, Set<PeerId> members, PeerId self) {
-        if (!job.spec.shape().grant().isEmpty()) {
+        if (job.spec.shape().grant().isPresent()) {
             return job.excluded.isEmpty() && refused.isEmpty() ? 1 : 0;
         }
         List<PeerId> admitted = members.stream()
@@ -118,7 +118,7 @@ final class TaskRun {
     /// Where the next attempt can run now. This node runs it if no other can, and after results were published.
     Optional<Placement> placement(Runners runners, PeerId self, long now) {
         SlotShape shape = job.spec.shape();
-        if (!shape.grant().isEmpty()) {
+        if (shape.grant().isPresent()) {
             return Optional.of(new Placement.Granted());
         }
         Set<PeerId> members = runners.sharing(shape);

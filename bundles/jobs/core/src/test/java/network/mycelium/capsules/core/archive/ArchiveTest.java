@@ -172,7 +172,7 @@ class ArchiveTest {
 
     @Test
     void a_stranger_cannot_lower_the_number_of_required_runners() throws Exception {
-        var easy = new JobBody(ACTION, Optional.empty(), Map.of(), 1, 0, Optional.empty(), 0, "", Map.of());
+        var easy = JobBody.builder(ACTION).build();
         Capsule forgedJob = sign(9, easy);
         Capsule forged = sign(9, result(forgedJob, "words"), forgedJob);
         Archive archive = read(write(false, forged, forgedJob, oak, job));

@@ -55,16 +55,14 @@ class CapsuleCodecTest {
                 Map.of(),
                 Action.Limits.DEFAULT,
                 "salt");
-        var dependent = new JobBody(
-                image,
-                Optional.of(content("clips")),
-                Map.of("data", job.id()),
-                1,
-                -5,
-                Optional.of(TestCapsules.TIME.plusSeconds(60)),
-                Long.MIN_VALUE,
-                "plot",
-                Map.of());
+        var dependent = JobBody.builder(image)
+                .each(Optional.of(content("clips")))
+                .dependencies(Map.of("data", job.id()))
+                .priority(-5)
+                .deadline(Optional.of(TestCapsules.TIME.plusSeconds(60)))
+                .nonce(Long.MIN_VALUE)
+                .name("plot")
+                .build();
         var trapped = new Outcome(
                 -1, "out of fuel", Optional.of(content("o")), Optional.empty(), Optional.of(content("e")), 9);
         var chained = new Capsule.Header(

@@ -61,8 +61,12 @@ public final class TestCapsules {
     }
 
     public static JobBody job(Action action) {
-        return new JobBody(
-                action, Optional.empty(), Map.of(), 3, 0, Optional.empty(), 7, "count.wasm", Map.of("books", "books/"));
+        return JobBody.builder(action)
+                .verify(3)
+                .nonce(7)
+                .name("count.wasm")
+                .inputNames(Map.of("books", "books/"))
+                .build();
     }
 
     public static ResultBody result(Capsule job, String stdout) {

@@ -3,8 +3,10 @@ package network.mycelium.capsules.core.job;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.node.resources.ResourceAmounts;
 import org.junit.jupiter.api.Test;
 
 class RunnersTest {
@@ -13,7 +15,8 @@ class RunnersTest {
     private static final PeerId PC = PeerId.ofPublicKey(new byte[] {2});
 
     private static Capacity on(String architecture) {
-        return new Capacity(1000, 1L << 30, architecture);
+        return new Capacity(
+                new ResourceAmounts(1000, 1L << 30), Optional.of(architecture).filter(name -> !name.isEmpty()));
     }
 
     @Test

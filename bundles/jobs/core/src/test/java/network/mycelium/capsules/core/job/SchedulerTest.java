@@ -115,7 +115,7 @@ class SchedulerTest {
         lone.self.cpus = 2;
         Cid small = withPriority(1000, 0);
         lone.time.run(Duration.ofSeconds(1));
-        lone.finish(lone.submit(1, id -> new JobSpec(id, new SlotShape(2000, 1, SHAPE.timeout(), ""), 1, 0, true)));
+        lone.finish(lone.submit(1, id -> new JobSpec(id, new SlotShape(2000, 1, SHAPE.timeout()), 1, 0, true)));
         assertThat(lone.ended.get(small).size()).isLessThan(40);
     }
 

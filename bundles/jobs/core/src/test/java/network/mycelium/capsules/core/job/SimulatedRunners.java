@@ -27,7 +27,7 @@ import network.mycelium.simulation.Simulation;
 
 /// The members and the market around one [Scheduler], in simulated time. It fails on any misuse of the ports.
 final class SimulatedRunners implements SchedulerPorts {
-    static final SlotShape SHAPE = new SlotShape(1000, 256 << 20, Duration.ofMinutes(10), "");
+    static final SlotShape SHAPE = new SlotShape(1000, 256 << 20, Duration.ofMinutes(10));
     static final Outcome TRUE = outcome("true");
 
     enum Behaviour {
@@ -209,7 +209,7 @@ final class SimulatedRunners implements SchedulerPorts {
 
     private void match() {
         for (var request : List.copyOf(requests.entrySet())) {
-            long cpus = request.getValue().job().shape().milliCpus() / 1000;
+            long cpus = request.getValue().job().shape().amounts().milliCpus() / 1000;
             List<Node> able = request.getValue().placement() instanceof Placement.Shared(Set<PeerId> peers)
                     ? peers.stream().map(this::node).toList()
                     : List.of(self);

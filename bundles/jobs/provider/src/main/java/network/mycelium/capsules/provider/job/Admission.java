@@ -3,6 +3,7 @@ package network.mycelium.capsules.provider.job;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import network.mycelium.capsules.Action;
@@ -71,7 +72,7 @@ final class Admission {
             throw new JobException(
                     "Unknown profile \"%s\" of the kind \"%s\".".formatted(action.profile(), action.kind()));
         }
-        SlotShape shape = Actions.shape(action, request.grant().orElse(""));
+        SlotShape shape = Actions.shape(action).in(request.grant());
         if (shape.timeout().compareTo(MAX_TIMEOUT) > 0) {
             throw new JobException("The timeout is longer than %d days.".formatted(MAX_TIMEOUT.toDays()));
         }
@@ -93,17 +94,7 @@ final class Admission {
         if (!architectures.isEmpty()) {
             checkCapacity(shape.on(architectures), job);
         }
-        var body = new JobBody(
-                fixed,
-                job.each(),
-                job.dependencies(),
-                job.verify(),
-                job.priority(),
-                job.deadline(),
-                job.nonce(),
-                job.name(),
-                job.inputNames());
-        return new Admitted(body, architectures);
+        return new Admitted(job.toBuilder().action(fixed).build(), architectures);
     }
 
     /// An image with a digest need not be available on this node, so it is read only if the runners differ.
@@ -124,7 +115,7 @@ final class Admission {
         if (shape.grant().isEmpty()) {
             checkRunners(shape, job.verify(), Guests.permitted(job));
         } else {
-            checkGrant(shape, job.verify());
+            checkGrant(shape.grant().get(), shape, job.verify());
         }
     }
 
@@ -140,23 +131,21 @@ final class Admission {
         }
     }
 
-    private void checkGrant(SlotShape shape, int verify) throws JobException {
+    private void checkGrant(String request, SlotShape shape, int verify) throws JobException {
         if (verify > 1) {
             throw new JobException("A grant is on one member, and --verify %d requires several. Omit one of the two."
                     .formatted(verify));
         }
         RequestStatus status = services.current()
                 .market()
-                .flatMap(market -> market.find(shape.grant()))
+                .flatMap(market -> market.find(request))
                 .filter(found -> found.state().isOpen())
                 .orElseThrow(() -> new JobException(
-                        "This node has no open market request %s. See `market requests`.".formatted(shape.grant())));
-        String provided = status.grant()
-                .map(grant -> directory.architecture(grant.provider()))
-                .orElse("");
+                        "This node has no open market request %s. See `market requests`.".formatted(request)));
+        Optional<String> provided = status.grant().flatMap(grant -> directory.architecture(grant.provider()));
         if (!shape.runsOn(provided)) {
             throw new JobException("The image requires the architecture %s, and the grant is on a member with %s."
-                    .formatted(architectures(shape), provided));
+                    .formatted(architectures(shape), provided.orElseThrow()));
         }
         if (!amounts(shape).fitsIn(status.request().amounts())) {
             throw new JobException("A task requires %s, and the grant has %s. Lower --cpus or --memory."

@@ -47,6 +47,7 @@ import network.mycelium.node.command.Table;
 import network.mycelium.node.command.TerminalText;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.node.command.ValueType;
+import network.mycelium.node.resources.ResourceAmounts;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
@@ -354,7 +355,7 @@ public final class JobCommands implements CommandGroup {
         List<Map<String, Object>> data = new ArrayList<>();
         for (RunnerDirectory.Candidate candidate : node.directory.candidates()) {
             boolean own = candidate.peer().equals(node.services.self()) && !local.equals(Capacity.NONE);
-            Capacity capacity = own ? local : candidate.shared();
+            ResourceAmounts capacity = (own ? local : candidate.shared()).amounts();
             String problem = own ? "" : candidate.problem();
             Map<String, Object> row = new LinkedHashMap<>();
             row.put("member", node.services.name(candidate.peer()));

@@ -138,8 +138,7 @@ final class JobQueue implements Jobs {
         try {
             Admission.Admitted admitted = admission.admit(request, holding);
             Capsule capsule = services.capsules().sign(admitted.body(), List.of());
-            var job = new QueuedJob(
-                    capsule, request.cache(), request.grant().orElse(""), admitted.architectures(), holding);
+            var job = new QueuedJob(capsule, request.cache(), request.grant(), admitted.architectures(), holding);
             store.log.append(job.submission(), () -> store.put(job));
             QueuedJob first = get(job.id());
             queued = first.equals(job);

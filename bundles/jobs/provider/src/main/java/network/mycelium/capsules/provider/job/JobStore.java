@@ -69,7 +69,7 @@ final class JobStore implements AutoCloseable {
             put(new QueuedJob(
                     capsule,
                     record.getCache(),
-                    record.getGrant(),
+                    Optional.of(record.getGrant()).filter(id -> !id.isEmpty()),
                     Set.copyOf(record.getArchitecturesList()),
                     pins.holding()));
             return;

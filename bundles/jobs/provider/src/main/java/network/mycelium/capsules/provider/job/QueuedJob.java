@@ -40,7 +40,7 @@ final class QueuedJob {
     final Capsule capsule;
     final JobBody body;
     final boolean cache;
-    final String grant;
+    final Optional<String> grant;
     final ContentPins.Holding holding;
 
     private final Set<String> architectures;
@@ -66,7 +66,12 @@ final class QueuedJob {
     /// @param offset in the attempt's output on this channel
     record Chunk(long version, long attempt, OutputSink.Channel channel, long offset, ByteString bytes) {}
 
-    QueuedJob(Capsule capsule, boolean cache, String grant, Set<String> architectures, ContentPins.Holding holding) {
+    QueuedJob(
+            Capsule capsule,
+            boolean cache,
+            Optional<String> grant,
+            Set<String> architectures,
+            ContentPins.Holding holding) {
         this.architectures = architectures;
         this.capsule = capsule;
         this.cache = cache;
@@ -80,7 +85,7 @@ final class QueuedJob {
     }
 
     SlotShape shape() {
-        return Actions.shape(body.action(), grant).on(architectures);
+        return Actions.shape(body.action()).in(grant).on(architectures);
     }
 
     private void changed() {
@@ -261,7 +266,7 @@ final class QueuedJob {
                 .setType(QueueRecord.Type.SUBMITTED)
                 .setJob(ByteString.copyFrom(capsule.encoded()))
                 .setCache(cache)
-                .setGrant(grant)
+                .setGrant(grant.orElse(""))
                 .addAllArchitectures(new TreeSet<>(architectures))
                 .build();
     }

@@ -247,16 +247,12 @@ public final class RunCommands implements CommandGroup {
                     .find(result.job())
                     .flatMap(one -> one.body(JobBody.class))
                     .orElseThrow();
-            return new JobBody(
-                    result.action(),
-                    Optional.empty(),
-                    Map.of(),
-                    verify,
-                    0,
-                    Optional.empty(),
-                    RunOptions.nonce(),
-                    job.name(),
-                    job.inputNames());
+            return JobBody.builder(result.action())
+                    .verify(verify)
+                    .nonce(RunOptions.nonce())
+                    .name(job.name())
+                    .inputNames(job.inputNames())
+                    .build();
         }
         QueuedJob job = node.queue.get(original.id());
         job.tasks().forEach(task -> task.outcome().ifPresent(outcome -> expected.put(task.name(), outcome)));
@@ -264,16 +260,11 @@ public final class RunCommands implements CommandGroup {
             throw new JobException("Job %s has no result to compare with.".formatted(Capsules.brief(job.id())));
         }
         JobBody body = job.body;
-        return new JobBody(
-                body.action(),
-                body.each(),
-                body.dependencies(),
-                verify,
-                body.priority(),
-                Optional.empty(),
-                RunOptions.nonce(),
-                body.name(),
-                body.inputNames());
+        return body.toBuilder()
+                .verify(verify)
+                .deadline(Optional.empty())
+                .nonce(RunOptions.nonce())
+                .build();
     }
 
     private static void compare(Map<String, Outcome> expected, List<TaskStatus> tasks) throws CommandException {

@@ -121,16 +121,16 @@ final class RunOptions {
             Optional<Instant> deadline = given.has("--deadline")
                     ? Optional.of(node.services.clock().instant().plus(given.duration("--deadline")))
                     : Optional.empty();
-            var body = new JobBody(
-                    action,
-                    each,
-                    dependencies,
-                    given.number("--verify"),
-                    given.number("--priority"),
-                    deadline,
-                    nonce(),
-                    image ? program : label(program),
-                    shown);
+            var body = JobBody.builder(action)
+                    .each(each)
+                    .dependencies(dependencies)
+                    .verify(given.number("--verify"))
+                    .priority(given.number("--priority"))
+                    .deadline(deadline)
+                    .nonce(nonce())
+                    .name(image ? program : label(program))
+                    .inputNames(shown)
+                    .build();
             return new JobRequest(body, image ? given.has("--cache") : !given.has("--no-cache"), grant());
         } catch (IllegalArgumentException | CapsuleException | IOException e) {
             throw new JobException(Texts.sentence(e), e);

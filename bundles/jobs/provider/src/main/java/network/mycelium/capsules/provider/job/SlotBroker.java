@@ -217,7 +217,8 @@ final class SlotBroker implements AutoCloseable {
                     yield request.reservation == null ? shortage : Optional.empty();
                 }
                 case Placement.Shared _ -> follow(request, request.marketId);
-                case Placement.Granted _ -> follow(request, request.shape.grant());
+                case Placement.Granted _ ->
+                    follow(request, request.shape.grant().orElseThrow());
             };
             reason.ifPresent(text -> waiting.putIfAbsent(request.shape, text));
         }

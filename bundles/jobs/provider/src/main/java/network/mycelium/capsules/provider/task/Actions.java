@@ -35,13 +35,13 @@ public final class Actions {
         return given > 0 ? given : usual;
     }
 
-    public static SlotShape shape(Action action, String grant) {
+    public static SlotShape shape(Action action) {
         RunLimits limits = limits(action);
-        return new SlotShape(limits.milliCpus(), limits.memoryBytes(), limits.time(), grant);
+        return new SlotShape(limits.milliCpus(), limits.memoryBytes(), limits.time());
     }
 
     public static Amounts amounts(SlotShape shape) {
-        return new Amounts(shape.milliCpus(), shape.memoryBytes(), 0, 0, 0);
+        return Amounts.of(shape.amounts(), 0);
     }
 
     public static boolean isImage(Action action) {

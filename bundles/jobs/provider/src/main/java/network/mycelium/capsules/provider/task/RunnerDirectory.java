@@ -26,6 +26,7 @@ import network.mycelium.mycorrhiza.market.MarketException;
 import network.mycelium.mycorrhiza.market.OfferStatus;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.resources.Resource;
+import network.mycelium.node.resources.ResourceAmounts;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.trust.Trust;
 
@@ -48,7 +49,7 @@ public final class RunnerDirectory {
     /// Cached, because each job would otherwise read the reports of all members twice.
     private volatile Announced announced = new Announced(List.of(), Map.of(), System.nanoTime() - FRESH.toNanos());
 
-    private record Announced(List<PeerId> peers, Map<PeerId, String> architectures, long readAt) {}
+    private record Announced(List<PeerId> peers, Map<PeerId, Optional<String>> architectures, long readAt) {}
 
     private record Offers(Map<PeerId, OfferStatus> byProvider, Instant readAt) {}
 
@@ -84,27 +85,26 @@ public final class RunnerDirectory {
     }
 
     private void readAnnouncements() {
-        Map<PeerId, String> architectures = new LinkedHashMap<>();
+        Map<PeerId, Optional<String>> architectures = new LinkedHashMap<>();
         services.current().director().stream()
                 .flatMap(director -> director.nodes().stream())
                 .filter(report -> report.status().containsKey(STATUS_LINE))
-                .forEach(report -> architectures.put(PeerId.parse(report.peer()), Architectures.of(report)));
+                .forEach(report -> architectures.put(PeerId.parse(report.peer()), Architectures.find(report)));
         architectures.remove(services.self());
         announced = new Announced(List.copyOf(architectures.keySet()), architectures, System.nanoTime());
     }
 
     /// Empty if it is unknown.
-    public String architecture(PeerId peer) {
+    public Optional<String> architecture(PeerId peer) {
         return peer.equals(services.self())
-                ? Architectures.here()
-                : announced.architectures().getOrDefault(peer, "");
+                ? Optional.of(Architectures.here())
+                : announced.architectures().getOrDefault(peer, Optional.empty());
     }
 
     /// The known architectures of this node and of the other members that run this component.
     public SortedSet<String> architectures() {
         return Stream.concat(Stream.of(services.self()), announced().filter(peer -> !services.isGuest(peer)))
-                .map(this::architecture)
-                .filter(name -> !name.isEmpty())
+                .flatMap(peer -> architecture(peer).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
@@ -162,7 +162,7 @@ public final class RunnerDirectory {
         Amounts amounts = offer.terms().amounts();
         return new Candidate(
                 peer,
-                new Capacity(amounts.milliCpus(), amounts.memoryBytes(), architecture(peer)),
+                new Capacity(amounts.withoutSlots(), architecture(peer)),
                 isTrusted(peer) ? offer.unavailable() : "distrusted");
     }
 
@@ -173,9 +173,7 @@ public final class RunnerDirectory {
                 .collect(Collectors.toMap(Candidate::peer, Candidate::shared));
         Map<Resource, Resources.Usage> usage = services.resources().usage();
         var own = new Capacity(
-                usage.get(Resource.PROCESSORS).total(),
-                usage.get(Resource.MEMORY).total(),
-                Architectures.here());
+                ResourceAmounts.from(resource -> usage.get(resource).total()), Optional.of(Architectures.here()));
         shared.keySet().stream()
                 .filter(peer -> !peer.equals(services.self()) && services.isGuest(peer))
                 .forEach(guests::add);

@@ -34,7 +34,7 @@ import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
 import network.mycelium.node.resources.Grants;
 import network.mycelium.node.resources.Reservation;
-import network.mycelium.node.resources.Resource;
+import network.mycelium.node.resources.ResourceAmounts;
 import network.mycelium.node.resources.ResourcesException;
 import network.mycelium.support.deadline.Polling;
 import network.mycelium.support.deadline.ProgressDeadline;
@@ -113,7 +113,7 @@ public final class TaskExecutor {
 
         private Reservation reserve(TaskOrder order) throws TaskFailure, InterruptedException {
             RunLimits limits = Actions.limits(order.task().action());
-            var amounts = Map.of(Resource.PROCESSORS, limits.milliCpus(), Resource.MEMORY, limits.memoryBytes());
+            var amounts = new ResourceAmounts(limits.milliCpus(), limits.memoryBytes()).toMap();
             String holder = order.job().signer().toString();
             var polling = new Polling(GRANT_POLL, Duration.ofSeconds(1));
             ProgressDeadline deadline = ProgressDeadline.after(GRANT_WAIT);

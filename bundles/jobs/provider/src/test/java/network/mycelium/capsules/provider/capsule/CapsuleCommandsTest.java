@@ -68,16 +68,12 @@ class CapsuleCommandsTest {
         Capsule counted = signResult("elm", count, content("counts"));
         var template = new Action("wasm", "", ACTION.program(), List.of(), Map.of(), Map.of(), ACTION.limits(), "");
         Capsule plot = oak.capsules.sign(
-                new JobBody(
-                        template,
-                        Optional.of(content("styles")),
-                        Map.of("data", count.id()),
-                        1,
-                        0,
-                        Optional.empty(),
-                        2,
-                        "plot.wasm",
-                        Map.of()),
+                JobBody.builder(template)
+                        .each(Optional.of(content("styles")))
+                        .dependencies(Map.of("data", count.id()))
+                        .nonce(2)
+                        .name("plot.wasm")
+                        .build(),
                 List.of());
         Action task = template.withInput("data", content("counts")).withInput(JobBody.ITEM, content("dark"));
         Outcome outcome = result(count, content("plot")).outcome();

@@ -76,16 +76,12 @@ final class TestMembers implements AutoCloseable {
     }
 
     static JobBody job(Action action, long nonce) {
-        return new JobBody(
-                action,
-                Optional.empty(),
-                Map.of(),
-                2,
-                0,
-                Optional.empty(),
-                nonce,
-                "count.wasm",
-                Map.of("books", "books/"));
+        return JobBody.builder(action)
+                .verify(2)
+                .nonce(nonce)
+                .name("count.wasm")
+                .inputNames(Map.of("books", "books/"))
+                .build();
     }
 
     static ResultBody result(Capsule job, Cid output) {

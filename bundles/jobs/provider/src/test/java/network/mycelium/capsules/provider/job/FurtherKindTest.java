@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.job.JobRequest;
@@ -46,7 +45,7 @@ class FurtherKindTest {
         var program = new Action.Executable(user.content.add(new ByteArrayInputStream("text".getBytes(UTF_8))));
         var action =
                 new Action(kind, profile, program, List.of("print:ok"), Map.of(), Map.of(), Action.Limits.DEFAULT, "");
-        var body = new JobBody(action, Optional.empty(), Map.of(), 1, 0, Optional.empty(), 1, "text", Map.of());
+        var body = JobBody.builder(action).nonce(1).name("text").build();
         Cid job = user.jobs.queue.submit(JobRequest.of(body)).id();
         assertThat(user.jobs.queue.await(job, Duration.ofMinutes(1)).state()).isEqualTo(JobState.SUCCEEDED);
         return user.jobs.queue.tasks(job).getFirst();

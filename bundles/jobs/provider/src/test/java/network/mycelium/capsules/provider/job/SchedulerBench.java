@@ -76,7 +76,7 @@ public final class SchedulerBench implements SchedulerPorts {
                     "");
             commitments.put(id, Commitment.of(salt, SELF, id, id, OUTCOME));
             scheduler.add(
-                    new JobSpec(id, Actions.shape(action, ""), 1, i % 7, true), List.of(new TaskSpec("", action, id)));
+                    new JobSpec(id, Actions.shape(action), 1, i % 7, true), List.of(new TaskSpec("", action, id)));
         }
         long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         while (ended < JOBS) {

@@ -80,8 +80,7 @@ public enum Exclusion {
             case DISK -> request.amounts().diskBytes() > terms.amounts().diskBytes();
             case GPUS -> request.amounts().gpus() > terms.amounts().gpus();
             case SLOTS -> request.amounts().slots() > terms.amounts().slots();
-            case LABELS ->
-                !terms.labels().entrySet().containsAll(request.labels().entrySet());
+            case LABELS -> !request.selector().acceptsLabels(terms.labels());
             case NOT_ACCEPTED ->
                 !request.accepted().isEmpty() && !request.accepted().contains(offer.provider());
             case DISTRUSTED -> request.distrusted().contains(offer.provider());

@@ -23,12 +23,12 @@ final class OfferBook {
     private static final long LIFETIME = OfferPublisher.REFRESH * 5 / 2;
 
     /// A node that has just started or woken up does not yet know all members, so a new broker delays its checks.
-    private static final long SETTLING = 3_000;
+    private static final Duration SETTLING = Duration.ofSeconds(3);
 
     /// How long a member that left with an unknown offer is expected back.
-    private static final long ABSENCE = 600_000;
+    private static final Duration ABSENCE = Duration.ofMinutes(10);
 
-    private static final long CHECK_INTERVAL = 500;
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final Backoff SOLICITS = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(30));
 
     private final NodeContext node;
@@ -113,7 +113,7 @@ final class OfferBook {
         this.changed = changed;
         this.nextCheck = node.timers.timer(this::startCheck);
         this.check = (epoch >>> 32) + 1;
-        this.earliestCheck = node.now() + SETTLING;
+        this.earliestCheck = node.now() + SETTLING.toMillis();
     }
 
     void membersChanged() {
@@ -185,7 +185,7 @@ final class OfferBook {
 
     private void startCheck() {
         check++;
-        earliestCheck = node.now() + CHECK_INTERVAL;
+        earliestCheck = node.now() + CHECK_INTERVAL.toMillis();
         sources.values().forEach(source -> source.solicitation.soon());
     }
 
@@ -202,7 +202,7 @@ final class OfferBook {
 
     /// Whether a member left recently without announcing to this broker, as after a failover or in a partition.
     boolean missesMember() {
-        return node.departedSince(node.now() - ABSENCE).anyMatch(member -> !departed.containsKey(member));
+        return node.departedSince(node.now() - ABSENCE.toMillis()).anyMatch(member -> !departed.containsKey(member));
     }
 
     void close() {

@@ -240,9 +240,7 @@ final class Requester implements HeldGrant.Listener {
                 && assignment.getDuration() >= waiting.remaining()
                 && assignment.getJobKind().equals(waiting.jobKind())
                 && new Price(reserved.getPrice()).compareTo(request.maxPrice()) <= 0
-                && WireValues.labels(reserved.getLabelsList())
-                        .entrySet()
-                        .containsAll(request.labels().entrySet());
+                && request.selector().acceptsLabels(WireValues.labels(reserved.getLabelsList()));
     }
 
     void onRenewed(PeerId provider, Wire.Renewed renewed) {
