@@ -7,7 +7,7 @@
   </parent>
   <artifactId>mesh</artifactId>
   <name>Mycelium :: mycorrhiza :: mesh</name>
-  <description>Maps the network and delivers signed packets. A component.</description>
+  <description>Maps the network and delivers signed packets. An experimental component.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>

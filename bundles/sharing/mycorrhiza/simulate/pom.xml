@@ -7,7 +7,7 @@
   </parent>
   <artifactId>simulate</artifactId>
   <name>Mycelium :: mycorrhiza :: simulate</name>
-  <description>Simulates the growth of a network and its behaviour under stress. A component.</description>
+  <description>Simulates the growth of a network and its behaviour under stress. An experimental component.</description>
   <dependencies>
     <dependency><groupId>network.mycelium</groupId><artifactId>mycorrhiza.api</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>node.api</artifactId></dependency>

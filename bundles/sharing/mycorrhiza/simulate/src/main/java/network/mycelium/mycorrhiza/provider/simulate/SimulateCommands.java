@@ -72,11 +72,11 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
                 "simulate",
                 withSharedOptions(growthCommand()).runs(this::growth),
                 withSharedOptions(stressCommand()).runs(this::stress),
-                Command.named("list", "List the last simulations on this node")
+                Command.named("list", "List the last simulations on this node (experimental)")
                         .access(Access.READ_ONLY)
                         .answers("[time:time, kind, seed:integer, state, detail]")
                         .runs(_ -> list()),
-                Command.named("stop", "Stop the running simulation")
+                Command.named("stop", "Stop the running simulation (experimental)")
                         .access(Access.STANDARD)
                         .answers("{stopped:flag}")
                         .runs(_ -> stop()));
@@ -84,7 +84,7 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
 
     private static CommandBuilder growthCommand() {
         int most = GrowthSimulation.MAX_NODES;
-        return Command.named("growth", "Run a simulation of a growing network")
+        return Command.named("growth", "Run a simulation of a growing network (experimental)")
                 .details("Each step adds one node by preferential attachment. The real network is not affected.")
                 .option("--initial-nodes N", integer(2, most - 1).orElse(10), "Number of nodes at step 0")
                 .option("--steps N", integer(1, most - 2).orElse(50), "Number of nodes to add")
@@ -105,7 +105,7 @@ public final class SimulateCommands implements CommandGroup, HealthCheck, Metric
         ValueType silence = ValueType.duration(ChronoUnit.SECONDS)
                 .between("1s", "20s")
                 .orElse(StressSimulation.DEFAULT_SILENCE.toSeconds() + "s");
-        return Command.named("stress", "Run a simulation of the market with failed nodes and a higher load")
+        return Command.named("stress", "Run a simulation of the market with failed nodes and more load (experimental)")
                 .details(
                         "After 30 simulated seconds, nodes fail and the load changes. The real network is not affected.")
                 .option("--nodes N", integer(2, StressSimulation.MAX_NODES).orElse(100), "Number of nodes")

@@ -83,7 +83,8 @@ public final class InfoCommands implements CommandGroup {
 
     private List<Command> packetCommands() {
         return List.of(
-                SendOptions.declare(Command.named("send", "Sign and send a packet whose payload is in a file")
+                SendOptions.declare(Command.named(
+                                        "send", "Sign and send a packet whose payload is in a file (experimental)")
                                 .argument("TYPE", TYPE)
                                 .argument(
                                         "FILE",
@@ -91,29 +92,31 @@ public final class InfoCommands implements CommandGroup {
                                         "A JSON object of at most 16 KiB; - for the standard input"))
                         .example("knowledge_discovery finding.json --interest vision --ack")
                         .runs((a, out) -> send(a, out, payload(a))),
-                SendOptions.declare(Command.named("publish", "Sign and send a packet whose payload is an argument")
+                SendOptions.declare(Command.named(
+                                        "publish", "Sign and send a packet whose payload is an argument (experimental)")
                                 .details("Unlike `info send`, this command is available to remote callers.")
                                 .argument("TYPE", TYPE)
                                 .argument("JSON", "A JSON object of at most 16 KiB"))
                         .example("threat_alert '{\"threat_type\":\"scan\"}' --priority urgent")
                         .runs((a, out) -> send(a, out, a.text("JSON"))),
-                Command.named("follow", "Add interests to this node's card, and list them")
+                Command.named("follow", "Add interests to this node's card, and list them (experimental)")
                         .argument("[INTEREST...]", "Names that senders give with --interest")
                         .usesKey()
                         .answers("{interests:texts}")
                         .example("vision")
                         .runs(this::follow),
-                Command.named("unfollow", "Remove an interest from this node's card")
+                Command.named("unfollow", "Remove an interest from this node's card (experimental)")
                         .argument("INTEREST", "A name that `info follow` added")
                         .usesKey()
                         .answers("{interests:texts}")
                         .example("vision")
                         .runs(this::unfollow),
-                InfoContext.listing("list", "List the packets that this node received or sent, newest first")
+                InfoContext.listing(
+                                "list", "List the packets that this node received or sent, newest first (experimental)")
                         .option("--type TYPE", "Show only this packet type")
                         .answers("[id, time:time, type, sender, to, priority, bytes:integer, problem]")
                         .runs(this::list),
-                Command.named("get", "Show a packet and its payload")
+                Command.named("get", "Show a packet and its payload (experimental)")
                         .argument("ID", "The packet's ID, or its first digits")
                         .access(Access.READ_ONLY)
                         .answers(

@@ -39,7 +39,8 @@ final class KnowledgeCommands {
     List<Command> declare() {
         return List.of(
                 SendOptions.declare(Command.named(
-                                        "share", "Add a file to IPFS, and send a knowledge record that names it")
+                                        "share",
+                                        "Add a file to IPFS, and send a knowledge record that names it (experimental)")
                                 .argument("FILE", ValueType.PATH, "The content")
                                 .option(
                                         "--type TYPE",
@@ -52,31 +53,32 @@ final class KnowledgeCommands {
                         .topic("Knowledge")
                         .example("edges.onnx --type learned_patterns --interest vision")
                         .runs(this::share),
-                InfoContext.listing("knowledge", "List the knowledge records and documents, newest first")
+                InfoContext.listing(
+                                "knowledge", "List the knowledge records and documents, newest first (experimental)")
                         .topic("Knowledge")
                         .answers(RECORDS)
                         .runs(this::list),
-                Command.named("lineage", "List a knowledge record and its ancestors")
+                Command.named("lineage", "List a knowledge record and its ancestors (experimental)")
                         .topic("Knowledge")
                         .argument("ID", ID)
                         .access(Access.READ_ONLY)
                         .answers(RECORDS)
                         .example("3fa9c1d2")
                         .runs(this::lineage),
-                Command.named("fetch", "Download and pin the content of a knowledge record")
+                Command.named("fetch", "Download and pin the content of a knowledge record (experimental)")
                         .topic("Knowledge")
                         .argument("ID", ID)
                         .answers("{id, cid}")
                         .example("3fa9c1d2")
                         .runs(this::fetch),
-                Command.named("document", "Show the newest value of a named document")
+                Command.named("document", "Show the newest value of a named document (experimental)")
                         .topic("Knowledge")
                         .argument("NAME", "The document's name")
                         .access(Access.READ_ONLY)
                         .answers("{id, name, author, created:time, payload}")
                         .example("thresholds")
                         .runs(this::document),
-                Command.named("accept", "Confirm a document's value that requires validation")
+                Command.named("accept", "Confirm a document's value that requires validation (experimental)")
                         .topic("Knowledge")
                         .argument("ID", ID)
                         .answers("{id, newest:flag}")

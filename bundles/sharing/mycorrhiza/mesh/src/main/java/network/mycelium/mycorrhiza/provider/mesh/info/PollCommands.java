@@ -46,7 +46,7 @@ final class PollCommands {
 
     List<Command> declare() {
         return List.of(
-                Command.named("poll", "Start an advisory poll among the members that run the mesh")
+                Command.named("poll", "Start an advisory poll among the members that run the mesh (experimental)")
                         .topic("Polls")
                         .details("The result binds nobody. Each member votes with `info vote`.")
                         .argument("QUESTION", "The question")
@@ -70,11 +70,11 @@ final class PollCommands {
                         .answers(SendOptions.ANSWER)
                         .example("'Upgrade on Friday?' --for 2h")
                         .runs(this::open),
-                InfoContext.listing("polls", "List the polls, newest first")
+                InfoContext.listing("polls", "List the polls, newest first (experimental)")
                         .topic("Polls")
                         .answers("[id, author, state, turnout:number, winner:text?, question]")
                         .runs(this::list),
-                Command.named("vote", "Cast this node's vote in the open layer of a poll")
+                Command.named("vote", "Cast this node's vote in the open layer of a poll (experimental)")
                         .topic("Polls")
                         .argument("POLL", POLL)
                         .argument("ANSWER", "One of the poll's options")
@@ -82,21 +82,21 @@ final class PollCommands {
                         .answers(SendOptions.ANSWER)
                         .example("3fa9c1d2 yes")
                         .runs(this::vote),
-                Command.named("tally", "Show the result of a poll, and each vote")
+                Command.named("tally", "Show the result of a poll, and each vote (experimental)")
                         .topic("Polls")
                         .argument("POLL", POLL)
                         .access(Access.READ_ONLY)
                         .answers(TALLY)
                         .example("3fa9c1d2")
                         .runs(this::tally),
-                Command.named("audit", "Print a poll and its signed votes, for `info recount`")
+                Command.named("audit", "Print a poll and its signed votes, for `info recount` (experimental)")
                         .topic("Polls")
                         .argument("POLL", POLL)
                         .access(Access.READ_ONLY)
                         .answers("{network, poll, votes:texts}")
                         .example("3fa9c1d2")
                         .runs(this::audit),
-                Command.named("recount", "Verify the signatures in the output of `info audit`, and repeat the tally")
+                Command.named("recount", "Verify the output of `info audit`, and repeat the tally (experimental)")
                         .topic("Polls")
                         .argument("FILE", ValueType.PATH, "The output of `info audit`; - for the standard input")
                         .answers(TALLY)

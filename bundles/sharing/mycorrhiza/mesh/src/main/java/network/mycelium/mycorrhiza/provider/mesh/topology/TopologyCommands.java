@@ -52,16 +52,16 @@ public final class TopologyCommands implements CommandGroup {
     public CommandList commands() {
         return CommandList.of(
                 "topology",
-                Command.named("map", "List the members that run the mesh, with their neighbours")
+                Command.named("map", "List the members that run the mesh, with their neighbours (experimental)")
                         .access(Access.READ_ONLY)
                         .answers("[member, node_type, region, links:integer, max_connections:integer, interests:texts,"
                                 + " neighbours:texts]")
                         .runs(_ -> map()),
-                Command.named("links", "List the links that both ends confirm")
+                Command.named("links", "List the links that both ends confirm (experimental)")
                         .access(Access.READ_ONLY)
                         .answers("[members:texts, milliseconds:number, strength, utilization:number, delivery:number]")
                         .runs(_ -> links()),
-                Command.named("card", "Show the card of a member")
+                Command.named("card", "Show the card of a member (experimental)")
                         .argument("[MEMBER]", MEMBER + "; this node by default")
                         .access(Access.READ_ONLY)
                         .answers("{member, node_id, node_type, region, datacenter, cpu_cores:number,"
@@ -71,7 +71,7 @@ public final class TopologyCommands implements CommandGroup {
                                 + " neighbours:texts}")
                         .example("oak")
                         .runs(this::card),
-                Command.named("paths", "List the eight shortest paths to a member, the best first")
+                Command.named("paths", "List the eight shortest paths to a member, the best first (experimental)")
                         .argument("MEMBER", MEMBER)
                         .option("--from MEMBER", "The start of the paths; this node by default")
                         .access(Access.READ_ONLY)
@@ -79,18 +79,18 @@ public final class TopologyCommands implements CommandGroup {
                                 + " utilization_score:number, compatibility_score:number, path:texts]")
                         .example("ash --from oak")
                         .runs(this::paths),
-                Command.named("health", "Show the health of the network, and its weakest term")
+                Command.named("health", "Show the health of the network, and its weakest term (experimental)")
                         .access(Access.READ_ONLY)
                         .answers("{overall_health:number, weakest, reason, advice, connectivity:number,"
                                 + " redundancy:number, latency:number, throughput:number, resource_utilization:number,"
                                 + " trust_distribution:number, information_flow_rate:number, load_balance:number}")
                         .runs(_ -> health()),
-                Command.named("status", "Show the numbers of members, links, requests and offers")
+                Command.named("status", "Show the numbers of members, links, requests and offers (experimental)")
                         .access(Access.READ_ONLY)
                         .answers("{local_node_id, network_size:integer, active_connections:integer,"
                                 + " connection_health_avg:number, active_requests:integer, active_offers:integer}")
                         .runs(_ -> status()),
-                Command.named("connect", "Connect to a member with an additional link")
+                Command.named("connect", "Connect to a member with an additional link (experimental)")
                         .argument("MEMBER", MEMBER)
                         .example("ash")
                         .runs(this::connect));
