@@ -54,6 +54,18 @@ class SharedMechanismsIT {
     }
 
     @Test
+    void code_for_older_formats_is_in_compat_packages() throws IOException {
+        // These migrate a database's schema and a running VM.
+        Set<String> current = Set.of("Migrations", "VmMigration");
+        assertThat(ProductSource.all())
+                .filteredOn(source -> source.name().matches("(Format\\d|Legacy|Old)[A-Z].*|.*Migrations?"))
+                .filteredOn(source -> !current.contains(source.name()))
+                .extracting(source -> source.file().toString())
+                .isNotEmpty()
+                .allMatch(file -> file.contains("/compat/"));
+    }
+
+    @Test
     void one_class_reads_protobuf_by_hand() throws IOException {
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");
     }

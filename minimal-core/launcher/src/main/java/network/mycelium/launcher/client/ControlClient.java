@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
+import network.mycelium.launcher.compat.AbsolutePaths;
 
 /// Sends one command line to the running node over its control socket and copies the answer; `shell` alone opens a
 /// session there for this terminal.
@@ -48,16 +49,11 @@ public final class ControlClient {
     static final int INPUT = 4;
     static final int SIZE = 5;
     static final int MAX_FRAME = 1 << 20;
-    /// Options that take a file.
-    private static final Pattern FILE = Pattern.compile("--(([a-z-]+-)?file|seed-spore)");
-
     /// The command that tells what may stand next on a line.
     private static final String COMPLETION = "words";
 
     /// Only these commands get the caller's environment, which may contain secrets.
     private static final Pattern READS_VARIABLES = Pattern.compile("(container:)?(un)?deploy");
-
-    private static final List<String> BACKUP = List.of("node", "backup");
 
     /// Bits of a file's mode.
     private static final int FILE_TYPE = 0xf000;
@@ -72,7 +68,7 @@ public final class ControlClient {
         if (locked.isPresent()) {
             return locked.get().run(home);
         }
-        List<String> words = fromHere(given);
+        List<String> words = AbsolutePaths.in(given);
         Optional<ProcessHandle> stopped = StoppedNode.by(words, home);
         Answer answer = exchange(home, words);
         if (answer.lacksComponent() && agrees(System.console())) {
@@ -103,31 +99,6 @@ public final class ControlClient {
         List<String> more = new ArrayList<>(words);
         more.add(ownWords(words), ExitCode.LOAD);
         return more;
-    }
-
-    /// Makes the paths of file options and of a backup absolute. This serves nodes and components of earlier versions,
-    /// which do not know the caller's working directory.
-    static List<String> fromHere(List<String> given) {
-        List<String> words = new ArrayList<>(given);
-        boolean isBackup = given.size() > 2 && given.subList(0, 2).equals(BACKUP);
-        for (int i = 1; i < ownWords(given); i++) {
-            String word = given.get(i);
-            String option = given.get(i - 1);
-            if (option.equals("--value-file") && word.contains("=")) {
-                int file = word.indexOf('=') + 1;
-                words.set(i, word.substring(0, file) + absolute(word.substring(file)));
-            } else if (FILE.matcher(option).matches() || isBackup && i > 1 && !word.startsWith("-")) {
-                words.set(i, absolute(word));
-            }
-        }
-        return words;
-    }
-
-    /// Except for the standard input and URLs.
-    private static String absolute(String file) {
-        return file.isEmpty() || file.equals("-") || file.matches("[a-z][a-z0-9+.-]+:.*")
-                ? file
-                : Path.of(file).toAbsolutePath().toString();
     }
 
     /// To load what the node just named. Nobody is asked whose input or output is no terminal.

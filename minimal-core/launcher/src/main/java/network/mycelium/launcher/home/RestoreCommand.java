@@ -4,7 +4,6 @@ import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import network.mycelium.backup.Manifest;
 import network.mycelium.backup.Restore;
 import network.mycelium.launcher.cli.ExitCode;
 import network.mycelium.launcher.cli.LaunchException;
+import network.mycelium.launcher.compat.LegacyPassphrase;
 import network.mycelium.node.text.TextFile;
 
 /// `restore`: makes a node home of a backup. No node runs there before, so none can do it.
@@ -101,29 +101,17 @@ public record RestoreCommand(Path home, Path file, String passphrase) {
         return typed;
     }
 
-    /// Earlier releases kept a byte order mark, and replaced each invalid byte with U+FFFD. Their backups still open.
     private char[] firstLine(InputStream in, String name, PrintStream out) throws IOException {
         byte[] line = TextFile.firstLineBytes(in, name);
-        String lenient = new String(line, StandardCharsets.UTF_8);
-        if (lenient.chars().anyMatch(c -> c == 0 || c == '\uFEFF' || c == '\uFFFD')) {
-            for (String earlier : earlierReadings(lenient, line)) {
-                if (BackupReader.opens(file, earlier.toCharArray())) {
-                    out.printf(
-                            "Warning: an earlier release misread the encoding of %s, so other passphrases may open this"
-                                    + " backup. Save the passphrase as UTF-8, create a new backup and delete this one.%n",
-                            name);
-                    return earlier.toCharArray();
-                }
-            }
+        Optional<char[]> misread = LegacyPassphrase.opening(file, line);
+        if (misread.isPresent()) {
+            out.printf(
+                    "Warning: an earlier release misread the encoding of %s, so other passphrases may open this"
+                            + " backup. Save the passphrase as UTF-8, create a new backup and delete this one.%n",
+                    name);
+            return misread.get();
         }
         return TextFile.decode(line, name).strip().toCharArray();
-    }
-
-    /// They ended the line at the first CR or LF byte. In UTF-16BE a zero byte precedes that.
-    private static List<String> earlierReadings(String lenient, byte[] line) {
-        String first = lenient.lines().findFirst().orElse("");
-        boolean isBigEndian = line[0] == (byte) 0xFE;
-        return isBigEndian ? List.of((first + '\0').strip(), first.strip()) : List.of(first.strip());
     }
 
     private void tell(Manifest backup, PrintStream out) {

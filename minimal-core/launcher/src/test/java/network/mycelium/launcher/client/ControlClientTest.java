@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.List;
+import network.mycelium.launcher.compat.AbsolutePaths;
 import org.junit.jupiter.api.Test;
 
 class ControlClientTest {
@@ -12,20 +13,18 @@ class ControlClientTest {
         String here = Path.of("").toAbsolutePath().toString();
         assertEquals(
                 List.of("deploy", "--file", here + "/app.json", "--recovery-file", "/codes", "--file", "-"),
-                ControlClient.fromHere(
-                        List.of("deploy", "--file", "app.json", "--recovery-file", "/codes", "--file", "-")));
+                AbsolutePaths.in(List.of("deploy", "--file", "app.json", "--recovery-file", "/codes", "--file", "-")));
         assertEquals(
                 List.of("node", "config", "a", "--value-file", "key=" + here + "/token", "--value-file", "key=-"),
-                ControlClient.fromHere(
-                        List.of("node", "config", "a", "--value-file", "key=token", "--value-file", "key=-")));
+                AbsolutePaths.in(List.of("node", "config", "a", "--value-file", "key=token", "--value-file", "key=-")));
         assertEquals(
                 List.of("node", "backup", here + "/file", "--plain"),
-                ControlClient.fromHere(List.of("node", "backup", "file", "--plain")));
+                AbsolutePaths.in(List.of("node", "backup", "file", "--plain")));
         assertEquals(
                 List.of("network", "join", "--seed-spore", "https://example.org/seed"),
-                ControlClient.fromHere(List.of("network", "join", "--seed-spore", "https://example.org/seed")));
+                AbsolutePaths.in(List.of("network", "join", "--seed-spore", "https://example.org/seed")));
         List<String> program = List.of("exec", "web", "--", "tar", "--file", "x");
-        assertEquals(program, ControlClient.fromHere(program));
+        assertEquals(program, AbsolutePaths.in(program));
     }
 
     @Test

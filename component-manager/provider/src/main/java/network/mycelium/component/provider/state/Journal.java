@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import network.mycelium.component.provider.compat.JournalMigration;
 import network.mycelium.files.AtomicFiles;
 
 /// The append-only file that decides, after any crash, what runs. Each record is a whole [NodeSet]; the last
@@ -105,7 +106,8 @@ public final class Journal implements AutoCloseable {
             keepDamaged(bytes);
         }
         if (lastIsFormat1) {
-            last = JournalMigration.migrate(file, bytes, last);
+            var kept = JournalMigration.migrate(file, bytes, last.components(), NodeSet.ComponentRecord::name);
+            last = kept.equals(last.components()) ? last : last.next(kept, last.bundles());
         }
         if (damaged > 0 || bytes.length == 0 || lastIsFormat1) {
             replace(last.equals(NodeSet.EMPTY) ? new byte[0] : NodeSetCodec.encode(last));

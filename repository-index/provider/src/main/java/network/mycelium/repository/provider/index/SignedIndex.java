@@ -18,7 +18,7 @@ import network.mycelium.repository.provider.trust.Ed25519;
 /// @param document as the publisher signed it
 /// @param expires [Instant#MAX] where it does not; of an index that is not signed too
 /// @param signature empty where there is none
-/// @param format1 whether it is a [DetachedSignature], which covers the document alone and never expires
+/// @param format1 whether its signature came from `index.xml.sig`, which covers the document alone and never expires
 public record SignedIndex(byte[] document, Instant expires, byte[] signature, boolean format1) {
     private static final String FORMAT1_CONTEXT = "mycelium-index-v1\n";
     static final String CONTEXT = "mycelium-index-v2\n";

@@ -24,6 +24,7 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.repository.provider.compat.ArchiveMigration;
 import network.mycelium.repository.provider.index.BundleInspector;
 import network.mycelium.repository.provider.index.CompactIndex;
 import network.mycelium.repository.provider.resolve.IndexCatalog;

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.core.compat.ReleaseGuard;
 import network.mycelium.node.command.Json;
 import network.mycelium.node.command.JsonText;
 import network.mycelium.support.json.FieldException;
@@ -110,7 +111,7 @@ public final class Document {
 
     /// On one line, as it is signed. See [ReleaseGuard] for what that adds.
     public String text() {
-        return Json.write(ReleaseGuard.added(fields, deployment));
+        return Json.write(ReleaseGuard.added(fields, deployment, fields.containsKey(TENANT)));
     }
 
     @Override

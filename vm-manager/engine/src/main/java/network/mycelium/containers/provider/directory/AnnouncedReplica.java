@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Deployment;
+import network.mycelium.containers.provider.directory.entry.ReplicaEntry;
 import network.mycelium.spores.service.Instance;
 import network.mycelium.spores.service.Service;
 
@@ -15,12 +16,7 @@ import network.mycelium.spores.service.Service;
 /// @param revision of the deployment that it was made from; 0 if that is not told
 public record AnnouncedReplica(String node, String name, int number, long revision) {
     /// The protocol by which other nodes reach it.
-    public static final String PROTOCOL = "/mycelium/tcp/1";
-
-    static final String NAME = "replica";
-    static final String NUMBER = "number";
-    static final String REVISION = "revision";
-    static final String UID = "uid";
+    public static final String PROTOCOL = ReplicaEntry.PROTOCOL;
 
     /// Its entry in the directory.
     public static Service service(Deployment deployment, int number) {
@@ -31,11 +27,11 @@ public record AnnouncedReplica(String node, String name, int number, long revisi
     public static Map<String, String> attributes(Deployment deployment, int number) {
         Map<String, String> attributes = new HashMap<>();
         // Only this form can be packed. Readers apply `setup.replicaName` themselves.
-        attributes.put(NAME, deployment.replicaName(deployment.name(), number));
-        attributes.put(NUMBER, Integer.toString(number));
-        attributes.put(REVISION, Long.toString(deployment.revision()));
+        attributes.put(ReplicaEntry.NAME, deployment.replicaName(deployment.name(), number));
+        attributes.put(ReplicaEntry.NUMBER, Integer.toString(number));
+        attributes.put(ReplicaEntry.REVISION, Long.toString(deployment.revision()));
         if (!deployment.uid().isEmpty()) {
-            attributes.put(UID, deployment.uid());
+            attributes.put(ReplicaEntry.UID, deployment.uid());
         }
         return attributes;
     }
@@ -48,7 +44,7 @@ public record AnnouncedReplica(String node, String name, int number, long revisi
                 // Nodes of versions before this one tell none.
                 .filter(one -> one.service()
                         .attributes()
-                        .getOrDefault(UID, deployment.uid())
+                        .getOrDefault(ReplicaEntry.UID, deployment.uid())
                         .equals(deployment.uid()))
                 .map(one -> read(deployment, one))
                 .toList();
@@ -56,19 +52,13 @@ public record AnnouncedReplica(String node, String name, int number, long revisi
 
     private static AnnouncedReplica read(Deployment deployment, Instance one) {
         Map<String, String> attributes = one.service().attributes();
-        int number = (int) number(attributes, NUMBER, 9);
+        int number = (int) ReplicaEntry.number(attributes, ReplicaEntry.NUMBER, 9);
         return new AnnouncedReplica(
                 one.node().toString(),
                 deployment.setup().replicaName().isEmpty()
-                        ? attributes.getOrDefault(NAME, deployment.name())
+                        ? attributes.getOrDefault(ReplicaEntry.NAME, deployment.name())
                         : deployment.replicaName(number),
                 number,
-                number(attributes, REVISION, 18));
-    }
-
-    /// Others are not believed to write numbers.
-    static long number(Map<String, String> attributes, String name, int digits) {
-        String text = attributes.getOrDefault(name, "");
-        return text.matches("\\d{1,%d}".formatted(digits)) ? Long.parseLong(text) : 0;
+                ReplicaEntry.number(attributes, ReplicaEntry.REVISION, 18));
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.directory.compat.PackedReplica;
 import org.junit.jupiter.api.Test;
 
 class AnnouncedReplicaTest {

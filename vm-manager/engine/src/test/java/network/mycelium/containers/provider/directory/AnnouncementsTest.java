@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.document.Document;
+import network.mycelium.containers.provider.directory.compat.PackedReplica;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.Fakes;
 import network.mycelium.spores.service.Directory;

@@ -1,6 +1,6 @@
 package network.mycelium.identity.provider;
 
-import network.mycelium.identity.provider.upgrade.PendingUpgrade;
+import network.mycelium.identity.provider.compat.PendingUpgrade;
 
 /// Publishes the services that exist only while the node is in a network. Each method returns the action that
 /// unregisters them.

@@ -7,9 +7,9 @@ import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.Network;
+import network.mycelium.identity.provider.compat.PendingUpgrade;
 import network.mycelium.identity.provider.membership.LeaveRecord;
 import network.mycelium.identity.provider.membership.PendingJoin;
-import network.mycelium.identity.provider.upgrade.PendingUpgrade;
 import network.mycelium.libp2p.Connection;
 
 /// Starts and stops this node's [Membership]. Its monitor guards every change of the membership: the caller of

@@ -18,9 +18,9 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
+import network.mycelium.identity.provider.compat.Format1Genesis;
 import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.identity.provider.membership.Ticket;
-import network.mycelium.identity.provider.upgrade.Format1Genesis;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 

@@ -14,7 +14,7 @@ import java.util.List;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statement;
-import network.mycelium.identity.provider.upgrade.PendingUpgrade;
+import network.mycelium.identity.provider.compat.PendingUpgrade;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.testing.Format1Fixture;
 import org.junit.jupiter.api.BeforeEach;

@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import network.mycelium.containers.provider.machine.StoredDisk.Lineage;
 import network.mycelium.containers.provider.machine.StoredDisk.State;
+import network.mycelium.containers.provider.machine.compat.LegacyDisks;
 import network.mycelium.containers.runtime.supervise.Folders;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.FileTrees;
@@ -75,7 +76,7 @@ final class MachineDisks {
     synchronized Optional<StoredDisk> primary(String machine) throws IOException {
         Path pointer = home.resolve(machine).resolve(PRIMARY);
         if (!Files.exists(pointer)) {
-            return LegacyDisks.primary(all(machine));
+            return LegacyDisks.primary(all(machine), StoredDisk::folder, disk -> disk.state() == State.ORIGINAL);
         }
         Path folder = pointer.resolveSibling(Files.readString(pointer));
         return all(machine).stream()

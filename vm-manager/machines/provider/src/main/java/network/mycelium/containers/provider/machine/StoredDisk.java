@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.mycelium.containers.provider.machine.compat.LegacyDisks;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.files.Sha256;
 import network.mycelium.node.command.Json;
@@ -106,11 +107,12 @@ public record StoredDisk(Path folder, String id, String image, State state, Line
     static StoredDisk read(Path folder, String node) throws IOException {
         Path about = folder.resolve(ABOUT);
         if (!Files.exists(about)) {
+            State unlessCopy = LegacyDisks.isOriginal(folder) ? State.ORIGINAL : State.INCOMPLETE;
             return new StoredDisk(
                     folder,
                     id(folder, node + folder.getParent().getFileName() + folder.getFileName()),
                     "",
-                    LegacyDisks.state(folder),
+                    LegacyDisks.isCopy(folder) ? State.COPY : unlessCopy,
                     Lineage.NONE);
         }
         String damaged = "%s is damaged. Remove it: the disk beside it stays usable".formatted(about);

@@ -18,6 +18,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
+import network.mycelium.node.provider.compat.SettingsMigration;
 import network.mycelium.node.text.TextFile;
 
 /// The files `PID.conf` of a node's `config/`. Callers see to it that one of them changes a file at a time.
@@ -109,10 +110,27 @@ final class SettingsFolder {
     /// A directory that cannot be searched does not keep the current files from being read.
     private void migrate(List<SettingProblem> problems) {
         try {
-            SettingsMigration.run(folder, this, problems);
+            for (var failure : new SettingsMigration(this::addMissing, MAX_FILES, MAX_FILE_BYTES).run(folder)) {
+                String problem =
+                        "it is of format 1 and cannot be converted (%s); write its settings as key = value into %s and remove it"
+                                .formatted(failure.reason(), name(failure.pid()));
+                problems.add(new SettingProblem(failure.pid(), "config/" + failure.file(), 0, problem, false));
+            }
         } catch (IOException | UncheckedIOException e) {
             problems.add(new SettingProblem("", "config/", 0, "it cannot be searched for old files: " + e, false));
         }
+    }
+
+    private void addMissing(String pid, Map<String, String> settings) throws IOException {
+        edit(pid, present -> {
+            SettingsFile merged = present;
+            for (var setting : settings.entrySet()) {
+                if (present.entries().stream().noneMatch(entry -> entry.key().equalsIgnoreCase(setting.getKey()))) {
+                    merged = merged.with(setting.getKey(), setting.getValue());
+                }
+            }
+            return merged;
+        });
     }
 
     private static String pid(Path file) {

@@ -1,0 +1,2 @@
+/// Upgrades a network of format 1.
+package network.mycelium.identity.provider.compat;
