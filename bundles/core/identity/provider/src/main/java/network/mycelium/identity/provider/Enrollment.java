@@ -47,13 +47,20 @@ final class Enrollment {
     private final InstantSource clock;
     private final Supplier<JoinRelay> relays;
 
-    Enrollment(MembershipLifecycle lifecycle, NetworkDirectory directory, NodeServices node) {
+    /// @param relays supplies null while this node cannot join through a relay
+    Enrollment(
+            MembershipLifecycle lifecycle,
+            NetworkDirectory directory,
+            Host host,
+            Envelopes envelopes,
+            InstantSource clock,
+            Supplier<JoinRelay> relays) {
         this.lifecycle = lifecycle;
         this.directory = directory;
-        this.host = node.host();
-        this.envelopes = node.envelopes();
-        this.clock = node.clock();
-        this.relays = node.relays();
+        this.host = host;
+        this.envelopes = envelopes;
+        this.clock = clock;
+        this.relays = relays;
     }
 
     Founding init(String name, boolean recovery, OptionalInt threshold, String founder) throws IdentityException {

@@ -61,7 +61,9 @@ public final class IdentityProvider implements NetworkIdentity {
 
     private static final Duration JOIN_RETRY = Duration.ofSeconds(5);
 
-    private final NodeServices node;
+    private final Host host;
+    private final Envelopes envelopes;
+    private final InstantSource clock;
     private final NodeKeys keys;
     private final MembershipLifecycle lifecycle;
     private final Enrollment enrollment;
@@ -110,11 +112,18 @@ public final class IdentityProvider implements NetworkIdentity {
             InstantSource clock,
             MemberRegistry registry) {
         var files = new NetworkDirectory(directory);
-        this.node =
-                new NodeServices(host, pubSub, envelopes, sealing, clock, () -> settings, () -> engine, () -> relay);
+        this.host = host;
+        this.envelopes = envelopes;
+        this.clock = clock;
         this.keys = keys;
-        this.lifecycle = new MembershipLifecycle(files, node, registry);
-        this.enrollment = new Enrollment(lifecycle, files, node);
+        this.lifecycle = new MembershipLifecycle(
+                files,
+                host,
+                envelopes,
+                clock,
+                () -> new Membership(files, host, pubSub, envelopes, sealing, clock, () -> settings, () -> engine),
+                registry);
+        this.enrollment = new Enrollment(lifecycle, files, host, envelopes, clock, () -> relay);
         this.next = files.pendingJoin();
     }
 
@@ -219,8 +228,7 @@ public final class IdentityProvider implements NetworkIdentity {
 
     @Override
     public Proven verify(byte[] proof) throws IdentityException {
-        StatementProof.Checked checked =
-                StatementProof.parse(proof).check(new NodeSigner(node.envelopes()).check(), node.clock());
+        StatementProof.Checked checked = StatementProof.parse(proof).check(new NodeSigner(envelopes).check(), clock);
         return new Proven(
                 CharterView.network(checked.genesis()), checked.charter(), MemberView.statement(checked.held()));
     }
@@ -232,13 +240,13 @@ public final class IdentityProvider implements NetworkIdentity {
 
     @Override
     public ProvenMembers verifyMembers(byte[] proof) throws IdentityException {
-        return MemberProofs.verify(proof, new NodeSigner(node.envelopes()).check(), node.clock());
+        return MemberProofs.verify(proof, new NodeSigner(envelopes).check(), clock);
     }
 
     @Override
     public void alone() throws IdentityException {
         membership().sync().complete();
-        membership().audit().append(node.clock().instant(), "alone", "");
+        membership().audit().append(clock.instant(), "alone", "");
     }
 
     @Override
@@ -275,7 +283,7 @@ public final class IdentityProvider implements NetworkIdentity {
 
     @Override
     public TicketInfo readTicket(String text) throws IdentityException {
-        Ticket ticket = Tickets.read(node.envelopes(), text);
+        Ticket ticket = Tickets.read(envelopes, text);
         return new TicketInfo(ticket.network().toString(), ticket.issuer(), ticket.addresses(), ticket.expires());
     }
 
@@ -287,7 +295,7 @@ public final class IdentityProvider implements NetworkIdentity {
 
     @Override
     public void leaveFor(String ticket, String name) throws IdentityException {
-        String chosen = name.isEmpty() ? MemberNames.byDefault(node.host().id()) : name;
+        String chosen = name.isEmpty() ? MemberNames.byDefault(host.id()) : name;
         synchronized (lifecycle) {
             joining.close();
             lifecycle.leaveFor(
@@ -368,7 +376,7 @@ public final class IdentityProvider implements NetworkIdentity {
     public void note(Deed deed) throws IdentityException {
         Optional<Membership> member = current();
         if (member.isPresent()) {
-            member.get().audit().append(node.clock().instant(), deed);
+            member.get().audit().append(clock.instant(), deed);
         }
     }
 

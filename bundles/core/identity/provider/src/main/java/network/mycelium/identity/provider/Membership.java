@@ -12,11 +12,13 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberDecisions;
 import network.mycelium.identity.Network;
 import network.mycelium.identity.Quorum;
+import network.mycelium.identity.QuorumEngine;
 import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
@@ -44,6 +46,7 @@ import network.mycelium.identity.provider.membership.KeyRotation;
 import network.mycelium.identity.provider.membership.MemberConnections;
 import network.mycelium.identity.provider.membership.MembershipProof;
 import network.mycelium.identity.provider.membership.Tickets;
+import network.mycelium.identity.provider.presence.PresenceSettings;
 import network.mycelium.identity.provider.presence.SwimPresence;
 import network.mycelium.identity.provider.presence.SwimStreams;
 import network.mycelium.identity.provider.sealed.ContentKeys;
@@ -59,6 +62,8 @@ import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.libp2p.PubSub;
+import network.mycelium.libp2p.Sealing;
 import network.mycelium.libp2p.Topic;
 import network.mycelium.support.loop.ControlLoop;
 
@@ -104,27 +109,37 @@ final class Membership implements AutoCloseable {
     private volatile boolean leaving;
 
     /// Loads the network whose genesis document is in the directory.
-    Membership(NetworkDirectory files, NodeServices node) throws IOException {
+    ///
+    /// @param engines supplies null while this node has no consensus engine
+    Membership(
+            NetworkDirectory files,
+            Host host,
+            PubSub pubSub,
+            Envelopes envelopes,
+            Sealing sealing,
+            InstantSource clock,
+            Supplier<PresenceSettings> settings,
+            Supplier<QuorumEngine> engines)
+            throws IOException {
         Document<Genesis> genesis = files.genesis();
-        InstantSource clock = node.clock();
-        Envelopes envelopes = node.envelopes();
+
         this.directory = files.path();
         this.network = CharterView.network(genesis);
-        this.host = node.host();
+        this.host = host;
         this.self = envelopes.self();
         this.audit = new AuditLog(directory.resolve("audit.log"));
         var key = new NodeSigner(envelopes);
         var heads = new AuditHeads(audit, envelopes, directory.resolve("audit-heads"));
         this.documents = new NetworkDocuments(genesis, directory, key, clock, this::clocks);
-        this.presence = new SwimPresence(host, this::keys, envelopes, heads, directory, clock, node.settings());
+        this.presence = new SwimPresence(host, this::keys, envelopes, heads, directory, clock, settings);
         this.roster = new MemberRoster(documents, presence, self);
         var own = new OwnDocuments(directory.resolve("own"), clock.millis());
         var memory = new SignerFile(directory.resolve("signer"));
         // The archive may lack documents of this node if the disk was full.
         own.items().forEach(item -> documents.take(item, Sender.DISK));
         var policy = new SigningPolicy(documents, key, memory, clock);
-        this.signer = new StatementSigner(documents, own, key, policy, sync, clock, audit, node.engines(), roster);
-        this.statements = new NetworkStatements(documents, signer, policy, sync, key.key(), clock, node.engines());
+        this.signer = new StatementSigner(documents, own, key, policy, sync, clock, audit, engines, roster);
+        this.statements = new NetworkStatements(documents, signer, policy, sync, key.key(), clock, engines);
         new OwnDocumentReplay(documents, own).start();
         if (policy.isAlone() || roster.isDeserted()) {
             sync.complete();
@@ -138,7 +153,7 @@ final class Membership implements AutoCloseable {
         this.invitations =
                 new Invitations(documents, tickets, certificates, sync, presence, audit, host, envelopes, clock);
         this.proof = new MembershipProof(envelopes, documents);
-        BooleanSupplier eco = () -> node.settings().get().eco();
+        BooleanSupplier eco = () -> settings.get().eco();
         this.exchange = new StatementExchange(host, documents, this::synced, eco);
         this.check = new AuditCheck(host, audit, heads, this::member);
         this.rollbacks = new RollbackWatch(directory, self, audit, heads, check, clock);
@@ -147,20 +162,14 @@ final class Membership implements AutoCloseable {
         this.renewal = new CertificateRenewal(documents, certificates, presence, audit, self, clock);
         this.connections = new MemberConnections(host, roster::others, presence, files.issuer(), eco);
         this.contentKeys = new ContentKeys(
-                network.id(),
-                host,
-                node.sealing(),
-                statements,
-                this::member,
-                roster::alive,
-                directory.resolve("sealed-keys"));
+                network.id(), host, sealing, statements, this::member, roster::alive, directory.resolve("sealed-keys"));
         this.sealed = new SealedDocuments(statements, contentKeys, documents::certified, self);
         this.administration =
                 new MemberAdministration(documents, certificates, rotation, signing, contentKeys, audit, self, clock);
         this.clones = new CloneDetector(host, envelopes);
         this.status = new MembershipStatus(
                 roster, signer, sync, proof, exchange, clones, rollbacks, presence, System.nanoTime());
-        this.topic = node.pubSub().join("/mycelium/%s/statements".formatted(network.id()));
+        this.topic = pubSub.join("/mycelium/%s/statements".formatted(network.id()));
     }
 
     private void synced() {

@@ -3,6 +3,7 @@ package network.mycelium.identity.provider;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.time.InstantSource;
 import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
@@ -11,6 +12,8 @@ import network.mycelium.identity.provider.compat.PendingUpgrade;
 import network.mycelium.identity.provider.membership.LeaveRecord;
 import network.mycelium.identity.provider.membership.PendingJoin;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
 
 /// Starts and stops this node's [Membership]. Its monitor guards every change of the membership: the caller of
 /// [#checkFree], [#begin] and [#end] holds it for the whole operation.
@@ -18,7 +21,10 @@ final class MembershipLifecycle {
     private static final Logger LOG = System.getLogger(MembershipLifecycle.class.getName());
 
     private final NetworkDirectory directory;
-    private final NodeServices node;
+    private final Host host;
+    private final Envelopes envelopes;
+    private final InstantSource clock;
+    private final Loader loader;
     private final MemberRegistry registry;
     /// Read without the lock, because users of the services call back while those are being registered.
     private volatile Membership membership;
@@ -28,9 +34,23 @@ final class MembershipLifecycle {
     private boolean closed;
     private Runnable unregister = () -> {};
 
-    MembershipLifecycle(NetworkDirectory directory, NodeServices node, MemberRegistry registry) {
+    /// Loads the network whose genesis document is in the directory.
+    interface Loader {
+        Membership load() throws IOException;
+    }
+
+    MembershipLifecycle(
+            NetworkDirectory directory,
+            Host host,
+            Envelopes envelopes,
+            InstantSource clock,
+            Loader loader,
+            MemberRegistry registry) {
+        this.loader = loader;
         this.directory = directory;
-        this.node = node;
+        this.host = host;
+        this.envelopes = envelopes;
+        this.clock = clock;
         this.registry = registry;
     }
 
@@ -49,8 +69,7 @@ final class MembershipLifecycle {
     /// Resumes the stored membership, if there is one.
     synchronized void resume() throws IOException {
         if (!closed && directory.hasFormat1Genesis()) {
-            pending = new PendingUpgrade(
-                    directory.path(), node.host(), node.envelopes(), node.clock(), directory.issuer(), this::upgrade);
+            pending = new PendingUpgrade(directory.path(), host, envelopes, clock, directory.issuer(), this::upgrade);
             pending.start();
             unregister = registry.register(pending);
         } else if (!closed && directory.hasGenesis()) {
@@ -93,7 +112,7 @@ final class MembershipLifecycle {
 
     /// Starts the membership that the directory describes.
     Membership begin() throws IOException {
-        var member = new Membership(directory, node);
+        var member = loader.load();
         membership = member;
         new LeaveRecord(directory.path()).clear();
         member.start();
@@ -126,7 +145,7 @@ final class MembershipLifecycle {
         Membership member = require();
         member.audit()
                 .append(
-                        node.clock().instant(),
+                        clock.instant(),
                         "move",
                         "from %s to %s".formatted(member.network().id(), network));
         try {
@@ -143,8 +162,7 @@ final class MembershipLifecycle {
         end();
         try {
             if (former.isPresent()) {
-                new LeaveRecord(directory.path())
-                        .write(former.get().name(), node.clock().instant());
+                new LeaveRecord(directory.path()).write(former.get().name(), clock.instant());
             }
         } catch (IOException e) {
             LOG.log(Level.WARNING, "this node has left its network, but cannot record that", e);
@@ -160,7 +178,7 @@ final class MembershipLifecycle {
             throw directory.failure(e);
         }
         stop();
-        node.host().connections().forEach(Connection::close);
+        host.connections().forEach(Connection::close);
         directory.clear();
     }
 

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.core.job.Runners;
@@ -16,7 +17,7 @@ import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.provider.task.ContentPins;
 import network.mycelium.capsules.provider.task.ContentTrees;
 import network.mycelium.capsules.provider.task.Guests;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.RunnerDirectory;
 import network.mycelium.capsules.provider.task.RunnerLoader;
 import network.mycelium.capsules.provider.task.TaskExecutor;
@@ -29,6 +30,7 @@ import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.mycorrhiza.market.Amounts;
+import network.mycelium.mycorrhiza.market.Market;
 import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.node.command.Sizes;
 
@@ -38,7 +40,9 @@ final class Admission {
 
     private static final int REMEMBERED_MODULES = 256;
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final ContentStore content;
+    private final Supplier<Optional<Market>> market;
     private final RunnerDirectory directory;
     private final RunnerLoader loader;
     private final WorkDirectory work;
@@ -48,12 +52,16 @@ final class Admission {
     private final LinkedHashSet<Cid> checked = new LinkedHashSet<>();
 
     Admission(
-            JobServices services,
+            JobMembers members,
+            ContentStore content,
+            Supplier<Optional<Market>> market,
             RunnerDirectory directory,
             RunnerLoader loader,
             WorkDirectory work,
             JobPlanner planner) {
-        this.services = services;
+        this.members = members;
+        this.content = content;
+        this.market = market;
         this.directory = directory;
         this.loader = loader;
         this.work = work;
@@ -136,9 +144,8 @@ final class Admission {
             throw new JobException("A grant is on one member, and --verify %d requires several. Omit one of the two."
                     .formatted(verify));
         }
-        RequestStatus status = services.current()
-                .market()
-                .flatMap(market -> market.find(request))
+        RequestStatus status = market.get()
+                .flatMap(current -> current.find(request))
                 .filter(found -> found.state().isOpen())
                 .orElseThrow(() -> new JobException(
                         "This node has no open market request %s. See `market requests`.".formatted(request)));
@@ -161,12 +168,12 @@ final class Admission {
         // The offers are not read while no job is open.
         directory.refreshOffers();
         Runners known = directory.runners();
-        if (known.usable(known.all(shape, services.self()), maxGuests) >= verify) {
+        if (known.usable(known.all(shape, members.self()), maxGuests) >= verify) {
             return;
         }
         directory.readOffers();
         Runners runners = directory.runners();
-        Set<PeerId> able = runners.all(shape, services.self());
+        Set<PeerId> able = runners.all(shape, members.self());
         if (able.size() >= verify && runners.usable(able, maxGuests) < verify) {
             throw new JobException(
                     "Too few members other than guests can run this job. Guests run only Wasm jobs with --verify 2 or more and no input from another job, and never form a quorum. See `job runners`.");
@@ -176,7 +183,7 @@ final class Admission {
                     "The image requires the architecture %s, and %s can give a task %s there. See `job runners`."
                             .formatted(
                                     architectures(shape),
-                                    able.isEmpty() ? "no member" : "only " + services.names(able),
+                                    able.isEmpty() ? "no member" : "only " + members.names(able),
                                     needed));
         }
         if (able.isEmpty()) {
@@ -186,7 +193,7 @@ final class Admission {
         if (able.size() < verify) {
             throw new JobException(
                     "--verify %d requires %d members that can give a task %s, and only %s can. See `job runners`."
-                            .formatted(verify, verify, needed, services.names(able)));
+                            .formatted(verify, verify, needed, members.names(able)));
         }
     }
 
@@ -222,7 +229,7 @@ final class Admission {
                 return;
             }
         }
-        ContentStore.Entry entry = services.content().stat(ContentTrees.path(module));
+        ContentStore.Entry entry = content.stat(ContentTrees.path(module));
         if (entry.type() != ContentStore.Entry.Type.FILE) {
             throw new ProgramException(wasm ? "It is not a file: expected a Wasm module." : "It is not a file.");
         }

@@ -2,6 +2,7 @@ package network.mycelium.capsules.provider.job;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.capsules.Outcome;
 import network.mycelium.capsules.core.job.Commitment;
@@ -29,7 +31,7 @@ import network.mycelium.capsules.job.TaskStatus;
 import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.provider.task.Execution;
 import network.mycelium.capsules.provider.task.Guests;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.OutputSink;
 import network.mycelium.capsules.provider.task.RunnerDirectory;
 import network.mycelium.capsules.provider.task.TaskExecutor;
@@ -37,21 +39,28 @@ import network.mycelium.capsules.provider.task.TaskFailure;
 import network.mycelium.capsules.provider.task.TaskOrder;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.capsules.provider.task.Workers;
+import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.mycorrhiza.market.Market;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
+import network.mycelium.node.resources.Resources;
 import network.mycelium.storage.StorageFullException;
 import network.mycelium.support.loop.ControlLoop;
+import network.mycelium.trust.Trust;
 
 /// Runs the [Scheduler] under one lock, and carries out its effects on threads. Thread-safe.
 final class Dispatcher implements AutoCloseable {
     private static final Duration FULL_DISK_RETRY = Duration.ofSeconds(5);
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final ContentStore content;
+    private final Supplier<Optional<Trust>> trust;
     private final RunnerDirectory directory;
     private final TaskExecutor executor;
+    private final RemoteExecution.Starter remote;
     private final Workers workers;
     private final SlotBroker broker;
     private final ControlLoop ticker = ControlLoop.adaptive("job-scheduler", Scheduler.TICK, this::tick);
@@ -71,14 +80,27 @@ final class Dispatcher implements AutoCloseable {
     private record Scheduled(QueuedJob job, JobPlanner.Plan plan, BiConsumer<TaskSpec, TaskStatus> ended) {}
 
     Dispatcher(
-            JobServices services, RunnerDirectory directory, TaskExecutor executor, Workers workers, Metrics metrics) {
-        this.services = services;
+            JobMembers members,
+            ContentStore content,
+            Resources resources,
+            InstantSource clock,
+            Supplier<Optional<Market>> market,
+            Supplier<Optional<Trust>> trust,
+            RunnerDirectory directory,
+            TaskExecutor executor,
+            RemoteExecution.Starter remote,
+            Workers workers,
+            Metrics metrics) {
+        this.members = members;
+        this.content = content;
+        this.trust = trust;
         this.directory = directory;
         this.executor = executor;
+        this.remote = remote;
         this.workers = workers;
         var effects = new Effects();
-        scheduler = new Scheduler(services.self(), services.clock(), effects);
-        broker = new SlotBroker(services, effects);
+        scheduler = new Scheduler(members.self(), clock, effects);
+        broker = new SlotBroker(members, resources, market, effects);
         failedAttempts =
                 metrics.counter("mycelium_jobs_failed_attempts_total", "Attempts that ended without a result.");
         reports = metrics.counter(
@@ -150,14 +172,14 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private void remember(PeerId runner) {
-        if (!runner.equals(services.self())) {
-            names.computeIfAbsent(runner, services::name);
+        if (!runner.equals(members.self())) {
+            names.computeIfAbsent(runner, members::name);
         }
     }
 
     private synchronized void dismissRevoked() {
-        for (PeerId runner : names.keySet().stream().filter(services::isCutOff).toList()) {
-            String who = services.isRevoked(runner) ? names.get(runner) : "this node";
+        for (PeerId runner : names.keySet().stream().filter(members::isCutOff).toList()) {
+            String who = members.isRevoked(runner) ? names.get(runner) : "this node";
             tell(scheduler -> scheduler.dismiss(runner, "The membership of %s is revoked.".formatted(who)));
             names.remove(runner);
         }
@@ -237,13 +259,13 @@ final class Dispatcher implements AutoCloseable {
                     scheduled.plan().parents(),
                     assignment.grant(),
                     assignment.sealed(),
-                    TaskOrder.smallItem(services.content(), assignment.task()),
+                    TaskOrder.smallItem(content, assignment.task()),
                     Optional.empty());
             boolean live = job.body.verify() == 1 && job.body.each().isEmpty();
             OutputSink sink = live ? job.sink(assignment.attempt()) : OutputSink.NONE;
-            return assignment.runner().equals(services.self())
+            return assignment.runner().equals(members.self())
                     ? executor.execute(order, sink)
-                    : RemoteExecution.execute(services, assignment.runner(), order, job.holding, sink, job::note);
+                    : remote.execute(assignment.runner(), order, job.holding, sink, job::note);
         }
 
         /// A full disk on this node is no fault of the runner, so the download waits for space.
@@ -260,7 +282,7 @@ final class Dispatcher implements AutoCloseable {
 
         private boolean tryDownload(QueuedJob job, Outcome outcome) throws IOException, InterruptedException {
             try {
-                Outputs.download(services.content(), job, assignment.task().action(), outcome);
+                Outputs.download(content, job, assignment.task().action(), outcome);
                 return true;
             } catch (IOException e) {
                 if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
@@ -332,10 +354,9 @@ final class Dispatcher implements AutoCloseable {
         @Override
         public void report(PeerId runner, Conduct conduct, String evidence) {
             reports.with(conduct.name().toLowerCase(Locale.ROOT)).add();
-            services.current()
-                    .trust()
-                    .ifPresent(trust ->
-                            workers.start("job-report", () -> TrustReports.send(trust, runner, conduct, evidence)));
+            trust.get()
+                    .ifPresent(current ->
+                            workers.start("job-report", () -> TrustReports.send(current, runner, conduct, evidence)));
         }
 
         @Override
@@ -345,7 +366,7 @@ final class Dispatcher implements AutoCloseable {
 
         @Override
         public String name(PeerId member) {
-            return services.isRevoked(member) && names.containsKey(member) ? names.get(member) : services.name(member);
+            return members.isRevoked(member) && names.containsKey(member) ? names.get(member) : members.name(member);
         }
 
         @Override

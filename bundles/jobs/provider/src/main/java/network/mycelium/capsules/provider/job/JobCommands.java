@@ -67,7 +67,7 @@ public final class JobCommands implements CommandGroup {
 
     JobCommands(JobNode node) {
         this.node = node;
-        rows = new JobRows(node.services);
+        rows = new JobRows(node.members, node.capsules);
     }
 
     private static CommandBuilder ofJob(String name, String summary, Access access) {
@@ -139,7 +139,7 @@ public final class JobCommands implements CommandGroup {
     }
 
     private Cid id(Arguments a) throws CapsuleException {
-        return node.services.capsules().resolve(a.text("ID"));
+        return node.capsules.resolve(a.text("ID"));
     }
 
     private Shown list(Arguments a) {
@@ -165,7 +165,7 @@ public final class JobCommands implements CommandGroup {
         shown.forEach(task -> table.row(
                 task.name(),
                 task.cached() ? "cached" : task.state().text(),
-                node.services.names(task.runners()),
+                node.members.names(task.runners()),
                 task.outcome().map(Outcome::exitCode),
                 task.results().stream().findFirst().map(Capsules::brief),
                 task.dissent().stream().map(Capsules::brief).toList(),
@@ -185,7 +185,7 @@ public final class JobCommands implements CommandGroup {
                 .toList();
         String state = switch (status.state()) {
             case WAITING -> "waits";
-            case RUNNING -> "runs on " + node.services.names(busy);
+            case RUNNING -> "runs on " + node.members.names(busy);
             case CANCELLED -> "has ended";
             case SUCCEEDED, FAILED -> status.state().text();
         };
@@ -215,11 +215,7 @@ public final class JobCommands implements CommandGroup {
     private Optional<Outcome> result(Cid id) throws CapsuleException {
         return node.store.stored(id).isPresent()
                 ? Optional.empty()
-                : node.services
-                        .capsules()
-                        .fetch(id, List.of())
-                        .body(ResultBody.class)
-                        .map(ResultBody::outcome);
+                : node.capsules.fetch(id, List.of()).body(ResultBody.class).map(ResultBody::outcome);
     }
 
     private Shown logs(Arguments a, PrintStream out)
@@ -242,7 +238,7 @@ public final class JobCommands implements CommandGroup {
                             "The job has no result of a task \"%s\". See `job tasks`.".formatted(a.text("--task")))));
         }
         if (outcome.isPresent()) {
-            JobFollower.print(node.services.content(), outcome.get(), streams, Map.of());
+            JobFollower.print(node.content, outcome.get(), streams, Map.of());
         } else {
             QueuedJob job = node.queue.get(id);
             if (a.has("--follow") && a.has("--json")) {
@@ -302,7 +298,7 @@ public final class JobCommands implements CommandGroup {
             }
             output = job.ending().flatMap(JobEnd::output);
         }
-        int files = write(node.services.content(), output, target);
+        int files = write(node.content, output, target);
         return new Shown(inDirectory(files, target) + ".", Map.of("directory", target.toString(), "files", files));
     }
 
@@ -354,11 +350,11 @@ public final class JobCommands implements CommandGroup {
         Table table = Table.of("member", "capacity", "problem");
         List<Map<String, Object>> data = new ArrayList<>();
         for (RunnerDirectory.Candidate candidate : node.directory.candidates()) {
-            boolean own = candidate.peer().equals(node.services.self()) && !local.equals(Capacity.NONE);
+            boolean own = candidate.peer().equals(node.members.self()) && !local.equals(Capacity.NONE);
             ResourceAmounts capacity = (own ? local : candidate.shared()).amounts();
             String problem = own ? "" : candidate.problem();
             Map<String, Object> row = new LinkedHashMap<>();
-            row.put("member", node.services.name(candidate.peer()));
+            row.put("member", node.members.name(candidate.peer()));
             row.put("peer", candidate.peer().toString());
             row.put("cpus", capacity.milliCpus() / 1000.0);
             row.put("memoryBytes", capacity.memoryBytes());

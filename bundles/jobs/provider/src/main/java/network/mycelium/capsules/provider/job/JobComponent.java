@@ -12,7 +12,6 @@ import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.Lineage;
 import network.mycelium.capsules.job.Jobs;
 import network.mycelium.capsules.provider.task.JobConfig;
-import network.mycelium.capsules.provider.task.JobServices;
 import network.mycelium.capsules.provider.task.JobSettings;
 import network.mycelium.capsules.provider.task.RunnerDirectory;
 import network.mycelium.capsules.runner.JobRunner;
@@ -85,7 +84,7 @@ public final class JobComponent {
             throws IOException {
         settings = JobSettings.of(config);
         Path work = context.getDataFile("work").toPath().toAbsolutePath();
-        node = new JobNode(new JobServices(
+        node = new JobNode(
                 host,
                 identity,
                 capsules,
@@ -97,7 +96,7 @@ public final class JobComponent {
                 components,
                 work,
                 InstantSource.system(),
-                current));
+                current);
     }
 
     @Activate
@@ -171,7 +170,7 @@ public final class JobComponent {
         }
     }
 
-    private final class Current implements JobServices.Changing {
+    private final class Current implements JobNode.Changing {
         @Override
         public JobSettings settings() {
             return settings;

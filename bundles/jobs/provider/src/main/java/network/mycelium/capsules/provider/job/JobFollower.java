@@ -111,10 +111,10 @@ final class JobFollower {
         }
         TaskStatus task = job.task("");
         List<PeerId> runners = new ArrayList<>(task.runners());
-        runners.addAll(JobRows.signers(node.services, task.dissent()));
+        runners.addAll(JobRows.signers(node.capsules, task.dissent()));
         announced = !task.state().isOpen() || runners.size() >= job.body.verify();
         if (announced && !task.cached() && !runners.isEmpty()) {
-            streams.note("Job %s runs on %s.".formatted(id, node.services.names(runners)));
+            streams.note("Job %s runs on %s.".formatted(id, node.members.names(runners)));
         }
     }
 
@@ -151,7 +151,7 @@ final class JobFollower {
                 return;
             }
             if (task.get().status().outcome().isPresent() && job.keepsContent()) {
-                print(node.services.content(), task.get().status().outcome().get(), streams, printed);
+                print(node.content, task.get().status().outcome().get(), streams, printed);
             }
             printed.clear();
         }

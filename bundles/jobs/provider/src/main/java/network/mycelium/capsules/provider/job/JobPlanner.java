@@ -2,6 +2,7 @@ package network.mycelium.capsules.provider.job;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.Outcome;
@@ -23,9 +25,10 @@ import network.mycelium.capsules.job.Jobs;
 import network.mycelium.capsules.job.TaskStatus;
 import network.mycelium.capsules.provider.task.ContentPins;
 import network.mycelium.capsules.provider.task.ContentTrees;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.capsules.provider.task.Texts;
+import network.mycelium.ipfs.ContentCopies;
 import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -37,20 +40,27 @@ final class JobPlanner {
     private static final long MAX_DATA_BYTES = 1L << 40;
     private static final int MAX_HOLDERS = 100;
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final ContentStore content;
+    private final InstantSource clock;
+    private final Supplier<Optional<ContentCopies>> copies;
 
     /// @param parents the results whose outputs the tasks read
     record Plan(List<TaskSpec> tasks, List<Cid> parents, SlotBroker.Data data) {}
 
-    JobPlanner(JobServices services) {
-        this.services = services;
+    JobPlanner(
+            JobMembers members, ContentStore content, InstantSource clock, Supplier<Optional<ContentCopies>> copies) {
+        this.members = members;
+        this.content = content;
+        this.clock = clock;
+        this.copies = copies;
     }
 
     /// Pins a job's program and inputs. Content that other members replicate stays there.
     void hold(JobBody job, ContentPins.Holding holding) throws JobException, InterruptedException {
         for (Cid cid : CapsuleLinks.content(job)) {
             try {
-                if (services.content().has(cid) || holders(cid).isEmpty()) {
+                if (content.has(cid) || holders(cid).isEmpty()) {
                     holding.pin(cid);
                 }
             } catch (IOException e) {
@@ -60,19 +70,16 @@ final class JobPlanner {
     }
 
     private List<PeerId> holders(Cid cid) {
-        return services.current()
-                .copies()
-                .map(copies -> copies.find(cid).holders())
-                .orElse(List.of());
+        return copies.get().map(current -> current.find(cid).holders()).orElse(List.of());
     }
 
     /// The entries of a job's directory of items, in the order of their names.
     List<ContentStore.Entry> items(Cid directory) throws JobException {
         try {
-            if (services.content().stat(ContentTrees.path(directory)).type() != ContentStore.Entry.Type.DIRECTORY) {
+            if (content.stat(ContentTrees.path(directory)).type() != ContentStore.Entry.Type.DIRECTORY) {
                 throw new JobException("The items of --each are not a directory.");
             }
-            List<ContentStore.Entry> items = services.content().list(ContentTrees.path(directory));
+            List<ContentStore.Entry> items = content.list(ContentTrees.path(directory));
             if (items.isEmpty() || items.size() > Jobs.MAX_TASKS) {
                 throw new JobException("The directory of --each has %d entries: expected 1 to %d."
                         .formatted(items.size(), Jobs.MAX_TASKS));
@@ -127,11 +134,10 @@ final class JobPlanner {
         long total = 0;
         Map<PeerId, Long> held = new HashMap<>();
         for (Cid input : inputs) {
-            long bytes =
-                    Math.clamp(services.content().stat(ContentTrees.path(input)).bytes(), 0, MAX_DATA_BYTES - total);
+            long bytes = Math.clamp(content.stat(ContentTrees.path(input)).bytes(), 0, MAX_DATA_BYTES - total);
             total += bytes;
             List<PeerId> holders = holders(input);
-            for (PeerId holder : holders.isEmpty() ? List.of(services.self()) : holders) {
+            for (PeerId holder : holders.isEmpty() ? List.of(members.self()) : holders) {
                 if (held.size() < MAX_HOLDERS || held.containsKey(holder)) {
                     held.merge(holder, bytes, Long::sum);
                 }
@@ -151,7 +157,7 @@ final class JobPlanner {
                 : outputs.values().stream().findFirst();
         List<TaskStatus> failed =
                 tasks.stream().filter(task -> task.state() == JobState.FAILED).toList();
-        Instant now = services.clock().instant();
+        Instant now = clock.instant();
         if (failed.isEmpty()) {
             return new JobEnd(false, now, tasks.size(), 0, output, "");
         }

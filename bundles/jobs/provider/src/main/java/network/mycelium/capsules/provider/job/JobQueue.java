@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ import network.mycelium.capsules.job.JobStatus;
 import network.mycelium.capsules.job.Jobs;
 import network.mycelium.capsules.job.TaskStatus;
 import network.mycelium.capsules.provider.task.ContentPins;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.capsules.provider.task.Workers;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -51,7 +52,9 @@ final class JobQueue implements Jobs {
 
     private static final Logger LOG = System.getLogger(JobQueue.class.getName());
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final Capsules capsules;
+    private final InstantSource clock;
     private final ContentPins pins;
     private final Admission admission;
     private final JobPlanner planner;
@@ -74,8 +77,11 @@ final class JobQueue implements Jobs {
             Dispatcher dispatcher,
             JobStore store) {}
 
-    JobQueue(JobServices services, Parts parts, Workers workers, Metrics metrics) {
-        this.services = services;
+    JobQueue(
+            JobMembers members, Capsules capsules, InstantSource clock, Parts parts, Workers workers, Metrics metrics) {
+        this.members = members;
+        this.capsules = capsules;
+        this.clock = clock;
         this.workers = workers;
         pins = parts.pins();
         admission = parts.admission();
@@ -99,7 +105,7 @@ final class JobQueue implements Jobs {
 
     /// Resumes the open jobs of the store.
     void resume() {
-        boolean inNetwork = services.identity().network().isPresent();
+        boolean inNetwork = members.identity().network().isPresent();
         store.all().stream()
                 .filter(QueuedJob::isOpen)
                 .forEach(job -> startDriver(job, inNetwork ? REJOIN : Duration.ZERO));
@@ -110,8 +116,7 @@ final class JobQueue implements Jobs {
     }
 
     private JobException unknown(Cid id) {
-        return new JobException(services.capsules()
-                .find(id)
+        return new JobException(capsules.find(id)
                 .flatMap(capsule -> capsule.body(ResultBody.class))
                 .map(result -> "%s is a result. Give the ID of its job, %s."
                         .formatted(Capsules.brief(id), Capsules.brief(result.job())))
@@ -137,7 +142,7 @@ final class JobQueue implements Jobs {
         boolean queued = false;
         try {
             Admission.Admitted admitted = admission.admit(request, holding);
-            Capsule capsule = services.capsules().sign(admitted.body(), List.of());
+            Capsule capsule = capsules.sign(admitted.body(), List.of());
             var job = new QueuedJob(capsule, request.cache(), request.grant(), admitted.architectures(), holding);
             store.log.append(job.submission(), () -> store.put(job));
             QueuedJob first = get(job.id());
@@ -196,8 +201,8 @@ final class JobQueue implements Jobs {
 
     private JobEnd run(QueuedJob job) throws JobException, IOException, CapsuleException, InterruptedException {
         // A crash can lose a capsule that the queue has.
-        if (services.capsules().find(job.id()).isEmpty()) {
-            services.capsules().add(job.capsule.encoded(), List.of());
+        if (capsules.find(job.id()).isEmpty()) {
+            capsules.add(job.capsule.encoded(), List.of());
         }
         Map<String, QueuedJob> dependencies = awaitDependencies(job);
         int size = job.body.each().isPresent()
@@ -259,7 +264,7 @@ final class JobQueue implements Jobs {
     private Duration timeLeft(QueuedJob job) {
         return job.body
                 .deadline()
-                .map(deadline -> Duration.between(services.clock().instant(), deadline))
+                .map(deadline -> Duration.between(clock.instant(), deadline))
                 .map(left -> left.isNegative() ? Duration.ZERO : left)
                 .orElse(ChronoUnit.FOREVER.getDuration());
     }
@@ -276,12 +281,7 @@ final class JobQueue implements Jobs {
 
     private JobEnd aborted(QueuedJob job, boolean cancelled, String reason) {
         return new JobEnd(
-                cancelled,
-                services.clock().instant(),
-                job.status("").tasks(),
-                JobStatus.NOT_RUN,
-                Optional.empty(),
-                reason);
+                cancelled, clock.instant(), job.status("").tasks(), JobStatus.NOT_RUN, Optional.empty(), reason);
     }
 
     private boolean end(QueuedJob job, JobEnd how) {

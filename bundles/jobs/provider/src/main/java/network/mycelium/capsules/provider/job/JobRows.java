@@ -15,7 +15,7 @@ import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.job.JobState;
 import network.mycelium.capsules.job.JobStatus;
 import network.mycelium.capsules.job.TaskStatus;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -34,15 +34,17 @@ final class JobRows {
 
     private static final int MAX_EVIDENCE = 20;
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final Capsules capsules;
 
-    JobRows(JobServices services) {
-        this.services = services;
+    JobRows(JobMembers members, Capsules capsules) {
+        this.members = members;
+        this.capsules = capsules;
     }
 
-    static List<PeerId> signers(JobServices services, List<Cid> results) {
+    static List<PeerId> signers(Capsules capsules, List<Cid> results) {
         return results.stream()
-                .flatMap(id -> services.capsules().find(id).stream())
+                .flatMap(id -> capsules.find(id).stream())
                 .map(Capsule::signer)
                 .toList();
     }
@@ -84,7 +86,7 @@ final class JobRows {
     }
 
     private List<String> names(Stream<PeerId> peers) {
-        return peers.distinct().map(services::name).sorted().toList();
+        return peers.distinct().map(members::name).sorted().toList();
     }
 
     Map<String, Object> row(TaskStatus task) {
@@ -111,11 +113,11 @@ final class JobRows {
         List<String> lines = new ArrayList<>();
         for (TaskStatus task : tasks) {
             task.dissent().stream()
-                    .flatMap(id -> services.capsules().find(id).stream())
+                    .flatMap(id -> capsules.find(id).stream())
                     .forEach(result -> lines.add("%s%s signed %s: %s."
                             .formatted(
                                     task.name().isEmpty() ? "" : "Task " + task.name() + ": ",
-                                    services.name(result.signer()),
+                                    members.name(result.signer()),
                                     difference(task, result),
                                     Capsules.brief(result.id()))));
         }
@@ -172,7 +174,7 @@ final class JobRows {
         String result = "Result " + Capsules.brief(task.results().getFirst()) + ending;
         if (task.cached()) {
             return Optional.of("From the cache, signed by %s. --no-cache runs it again.%s"
-                    .formatted(services.names(task.runners()), files.isEmpty() ? "" : " " + result));
+                    .formatted(members.names(task.runners()), files.isEmpty() ? "" : " " + result));
         }
         int asked = Math.max(
                 job.body.verify(), task.results().size() + task.dissent().size());

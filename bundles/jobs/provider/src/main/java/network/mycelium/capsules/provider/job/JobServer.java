@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.Outcome;
 import network.mycelium.capsules.ResultBody;
@@ -25,7 +28,8 @@ import network.mycelium.capsules.core.job.wire.JobReply;
 import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.provider.task.Execution;
 import network.mycelium.capsules.provider.task.Guests;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
+import network.mycelium.capsules.provider.task.JobSettings;
 import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.capsules.provider.task.OutputSink;
 import network.mycelium.capsules.provider.task.RunnerDirectory;
@@ -35,6 +39,7 @@ import network.mycelium.capsules.provider.task.TaskOrder;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.capsules.provider.task.Workers;
 import network.mycelium.identity.Presence;
+import network.mycelium.ipfs.ContentSharing;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -47,7 +52,12 @@ final class JobServer implements AutoCloseable {
     /// Of one submitter.
     private static final int MAX_TASKS = 512;
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final Capsules capsules;
+    private final InstantSource clock;
+    private final Supplier<JobSettings> settings;
+    private final Supplier<Optional<Presence>> presence;
+    private final Supplier<Optional<ContentSharing>> sharing;
     private final RunnerDirectory directory;
     private final TaskExecutor executor;
     private final ResultCache cache;
@@ -61,13 +71,23 @@ final class JobServer implements AutoCloseable {
 
     /// @param opened called when a later [#sweep] has something to check
     JobServer(
-            JobServices services,
+            JobMembers members,
+            Capsules capsules,
+            InstantSource clock,
+            Supplier<JobSettings> settings,
+            Supplier<Optional<Presence>> presence,
+            Supplier<Optional<ContentSharing>> sharing,
             RunnerDirectory directory,
             TaskExecutor executor,
             ResultCache cache,
             Workers workers,
             Runnable opened) {
-        this.services = services;
+        this.members = members;
+        this.capsules = capsules;
+        this.clock = clock;
+        this.settings = settings;
+        this.presence = presence;
+        this.sharing = sharing;
         this.directory = directory;
         this.executor = executor;
         this.cache = cache;
@@ -77,9 +97,9 @@ final class JobServer implements AutoCloseable {
 
     void handle(Stream stream) throws IOException {
         PeerId peer = stream.peer();
-        boolean isGuest = services.isGuest(peer);
+        boolean isGuest = members.isGuest(peer);
         if (!isGuest) {
-            services.identity().require(peer, Access.STANDARD);
+            members.identity().require(peer, Access.STANDARD);
         }
         try (CallerSlots.Slot _ = slots.take(peer.toString(), false)
                 .orElseThrow(() -> new IOException(peer + " has too many open job streams"))) {
@@ -108,7 +128,7 @@ final class JobServer implements AutoCloseable {
     private void run(Stream stream, JobMessage message) throws IOException {
         boolean isResumable = message.getAttempt().size() == JobWire.ATTEMPT_BYTES;
         var key = new Key(stream.peer(), isResumable ? message.getAttempt() : stream);
-        var link = new SubmitterLink(stream, message.getSealed(), services.clock());
+        var link = new SubmitterLink(stream, message.getSealed(), clock);
         // A task without a stream takes none of the caller's slots.
         if (tasks.keySet().stream()
                                 .filter(other -> other.submitter().equals(key.submitter()))
@@ -170,7 +190,7 @@ final class JobServer implements AutoCloseable {
             Execution.Reveal revealed = execution.reveal();
             Outcome outcome =
                     revealed.result().body(ResultBody.class).orElseThrow().outcome();
-            try (Guests.Shown _ = Guests.show(services, key.submitter(), Actions.content(outcome))) {
+            try (Guests.Shown _ = Guests.show(members, sharing, key.submitter(), Actions.content(outcome))) {
                 link.send(JobReply.newBuilder()
                         .setType(JobReply.Type.RESULT)
                         .setData(revealed.salt())
@@ -203,7 +223,7 @@ final class JobServer implements AutoCloseable {
     /// Verifies the job and its submitter before anything is stored or run.
     private TaskOrder admit(PeerId peer, JobMessage message) throws TaskFailure {
         try {
-            Capsule job = services.capsules().verify(message.getJob().toByteArray());
+            Capsule job = capsules.verify(message.getJob().toByteArray());
             Action action = BodyCodec.decodeAction(message.getAction().toByteArray());
             if (!job.signer().equals(peer) || !(job.body() instanceof JobBody body && body.permits(action))) {
                 throw new TaskFailure(FailureKind.DECLINED, "The task is not part of a job that its sender signed.");
@@ -211,9 +231,9 @@ final class JobServer implements AutoCloseable {
             if (message.getGrant().isEmpty() || message.getTask().length() > JobPlanner.MAX_TASK_NAME) {
                 throw new TaskFailure(FailureKind.DECLINED, "The task has no grant, or its name is too long.");
             }
-            Access required = Actions.isImage(action) ? services.settings().imageAccess() : Access.STANDARD;
-            boolean hasAccess = services.hasAccess(peer, required);
-            if (!hasAccess && !(services.isGuest(peer) && Actions.isWasm(action))) {
+            Access required = Actions.isImage(action) ? settings.get().imageAccess() : Access.STANDARD;
+            boolean hasAccess = members.hasAccess(peer, required);
+            if (!hasAccess && !(members.isGuest(peer) && Actions.isWasm(action))) {
                 throw new TaskFailure(
                         FailureKind.DECLINED,
                         "It runs this kind of program only for members with %s access.".formatted(required.text()));
@@ -221,10 +241,10 @@ final class JobServer implements AutoCloseable {
             if (!directory.isTrusted(peer)) {
                 throw new TaskFailure(FailureKind.DECLINED, "The submitter's trust score is too low there.");
             }
-            services.capsules().add(job.encoded(), List.of(peer));
+            capsules.add(job.encoded(), List.of(peer));
             List<Cid> parents = JobWire.cids(message.getIdsList());
             for (Cid parent : parents) {
-                services.capsules().fetch(parent, List.of(peer));
+                capsules.fetch(parent, List.of(peer));
             }
             return new TaskOrder(
                     job,
@@ -246,11 +266,11 @@ final class JobServer implements AutoCloseable {
     ///
     /// @return whether a task is left
     boolean sweep() {
-        Optional<Presence> presence = services.current().presence();
+        Optional<Presence> current = presence.get();
         tasks.forEach((key, link) -> {
             Presence.State state =
-                    presence.map(known -> known.state(key.submitter())).orElse(Presence.State.ALIVE);
-            if (services.isCutOff(key.submitter()) || link.isAbandoned(state.compareTo(Presence.State.RELEASED) < 0)) {
+                    current.map(known -> known.state(key.submitter())).orElse(Presence.State.ALIVE);
+            if (members.isCutOff(key.submitter()) || link.isAbandoned(state.compareTo(Presence.State.RELEASED) < 0)) {
                 link.abort();
             }
         });

@@ -5,6 +5,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -12,18 +13,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.capsules.Capsule;
+import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.core.format.CapsuleCodec;
 import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.core.lineage.CapsuleLinks;
 import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.provider.task.ContentPins;
-import network.mycelium.capsules.provider.task.JobServices;
 import network.mycelium.capsules.provider.task.JobSettings;
 import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.capsules.provider.task.Workers;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
 
 /// The open jobs and the history, in memory and in the log. Thread-safe.
@@ -35,7 +38,8 @@ final class JobStore implements AutoCloseable {
 
     final QueueLog log;
 
-    private final JobServices services;
+    private final InstantSource clock;
+    private final Supplier<JobSettings> settings;
     private final ContentPins pins;
     private final ResultCache cache;
     private final ControlLoop expiry = ControlLoop.adaptive("job-history", Duration.ofMinutes(1), this::expire);
@@ -43,11 +47,18 @@ final class JobStore implements AutoCloseable {
     /// In the order of submission. Guarded by itself.
     private final Map<Cid, QueuedJob> jobs = new LinkedHashMap<>();
 
-    JobStore(JobServices services, ContentPins pins, ResultCache cache) {
-        this.services = services;
+    JobStore(
+            Capsules capsules,
+            Stores stores,
+            InstantSource clock,
+            Supplier<JobSettings> settings,
+            ContentPins pins,
+            ResultCache cache) {
+        this.clock = clock;
+        this.settings = settings;
         this.pins = pins;
         this.cache = cache;
-        log = new QueueLog(services, () -> all().stream().flatMap(QueuedJob::records));
+        log = new QueueLog(capsules, stores, () -> all().stream().flatMap(QueuedJob::records));
     }
 
     /// Reads the log, and removes the pins that a crash left.
@@ -136,8 +147,8 @@ final class JobStore implements AutoCloseable {
 
     /// Removes the jobs beyond the limits of the history, the oldest first.
     private Duration expire() {
-        JobSettings settings = services.settings();
-        Instant now = services.clock().instant();
+        JobSettings current = settings.get();
+        Instant now = clock.instant();
         Set<Cid> needed = needed();
         Duration next = ControlLoop.UNTIL_WOKEN;
         int kept = 0;
@@ -148,9 +159,9 @@ final class JobStore implements AutoCloseable {
                 .toList();
         for (QueuedJob job : ended.reversed()) {
             JobEnd end = job.ending().orElseThrow();
-            Duration left = Duration.between(now, end.time().plus(settings.history()));
+            Duration left = Duration.between(now, end.time().plus(current.history()));
             tasks += end.tasks();
-            if (++kept > settings.historyJobs() || tasks > MAX_STORED_TASKS || !left.isPositive()) {
+            if (++kept > current.historyJobs() || tasks > MAX_STORED_TASKS || !left.isPositive()) {
                 discard(job);
             } else if (left.compareTo(next) < 0) {
                 next = left;

@@ -13,14 +13,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.Capsules;
 import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.job.JobException;
-import network.mycelium.capsules.provider.task.JobServices;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.node.health.HealthCheck;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
+import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.protobuf.StrictParser;
 
@@ -35,7 +36,8 @@ final class QueueLog implements AutoCloseable {
     private static final int BATCH_BYTES = 1 << 20;
     private static final int SLACK_RECORDS = 4096;
 
-    private final JobServices services;
+    private final Capsules capsules;
+    private final Stores stores;
     private final Log log;
     private final Supplier<Stream<QueueRecord>> snapshot;
     private final ControlLoop flusher = ControlLoop.adaptive("job-log", Duration.ofSeconds(5), this::pass);
@@ -53,10 +55,11 @@ final class QueueLog implements AutoCloseable {
     private volatile int damaged;
 
     /// @param snapshot the records that restore the present queue
-    QueueLog(JobServices services, Supplier<Stream<QueueRecord>> snapshot) {
-        this.services = services;
+    QueueLog(Capsules capsules, Stores stores, Supplier<Stream<QueueRecord>> snapshot) {
+        this.capsules = capsules;
+        this.stores = stores;
         this.snapshot = snapshot;
-        log = services.stores().log(NAME, new Log.Options(QUOTA));
+        log = stores.log(NAME, new Log.Options(QUOTA));
     }
 
     /// Reads all records, and skips damaged ones.
@@ -108,7 +111,7 @@ final class QueueLog implements AutoCloseable {
                 batch = List.copyOf(pending);
             }
             if (!batch.isEmpty()) {
-                services.capsules().sync();
+                capsules.sync();
                 write(batch.iterator());
                 synchronized (pending) {
                     pending.subList(0, batch.size()).clear();
@@ -148,7 +151,7 @@ final class QueueLog implements AutoCloseable {
         snapshotting.writeLock().lock();
         try {
             long start = log.next();
-            services.capsules().sync();
+            capsules.sync();
             write(snapshot.get().iterator());
             log.truncateBefore(start);
             snapshotRecords = log.next() - start;
@@ -182,7 +185,7 @@ final class QueueLog implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            services.stores().close(NAME);
+            stores.close(NAME);
         }
     }
 }

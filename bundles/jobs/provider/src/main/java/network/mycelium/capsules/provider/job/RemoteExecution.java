@@ -2,10 +2,13 @@ package network.mycelium.capsules.provider.job;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
@@ -21,12 +24,16 @@ import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.provider.task.ContentPins;
 import network.mycelium.capsules.provider.task.Execution;
 import network.mycelium.capsules.provider.task.Guests;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.capsules.provider.task.OutputSink;
 import network.mycelium.capsules.provider.task.TaskFailure;
 import network.mycelium.capsules.provider.task.TaskOrder;
 import network.mycelium.capsules.provider.task.Texts;
+import network.mycelium.identity.Presence;
+import network.mycelium.ipfs.ContentSharing;
+import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -44,44 +51,67 @@ final class RemoteExecution implements Execution {
         this.order = order;
     }
 
-    /// Returns once the runner has committed. The scheduler limits the time, and interrupts the calling thread.
-    static Execution execute(
-            JobServices services,
-            PeerId runner,
-            TaskOrder order,
-            ContentPins.Holding holding,
-            OutputSink sink,
-            Consumer<String> notes)
-            throws TaskFailure, IOException, InterruptedException {
-        var execution = new RemoteExecution(new RunnerLink(services, runner, notes), services.capsules(), order);
-        try {
-            execution.show(services, runner, holding);
-            execution.run(
-                    sink,
-                    services.isGuest(services.self())
-                            ? Guests.possession(services.content(), services.self(), order)
-                            : new byte[0]);
-            return execution;
-        } finally {
-            if (execution.commitment == null) {
-                execution.close();
-            }
-        }
-    }
+    /// Starts tasks on other members.
+    static final class Starter {
+        private final Host host;
+        private final JobMembers members;
+        private final Capsules capsules;
+        private final ContentStore content;
+        private final InstantSource clock;
+        private final Supplier<Optional<Presence>> presence;
+        private final Supplier<Optional<ContentSharing>> sharing;
 
-    private void show(JobServices services, PeerId runner, ContentPins.Holding holding)
-            throws TaskFailure, InterruptedException {
-        if (!services.isGuest(runner)) {
-            return;
+        Starter(
+                Host host,
+                JobMembers members,
+                Capsules capsules,
+                ContentStore content,
+                InstantSource clock,
+                Supplier<Optional<Presence>> presence,
+                Supplier<Optional<ContentSharing>> sharing) {
+            this.host = host;
+            this.members = members;
+            this.capsules = capsules;
+            this.content = content;
+            this.clock = clock;
+            this.presence = presence;
+            this.sharing = sharing;
         }
-        try {
-            // A guest can download only from this node, which need not store what other members replicate.
-            for (Cid root : CapsuleLinks.content(order.job().body())) {
-                holding.pin(root);
+
+        /// Returns once the runner has committed. The scheduler limits the time, and interrupts the calling thread.
+        Execution execute(
+                PeerId runner, TaskOrder order, ContentPins.Holding holding, OutputSink sink, Consumer<String> notes)
+                throws TaskFailure, IOException, InterruptedException {
+            var execution =
+                    new RemoteExecution(new RunnerLink(host, members, clock, presence, runner, notes), capsules, order);
+            try {
+                if (members.isGuest(runner)) {
+                    execution.inputs = show(runner, order, holding);
+                }
+                execution.run(
+                        sink,
+                        members.isGuest(members.self())
+                                ? Guests.possession(content, members.self(), order)
+                                : new byte[0]);
+                return execution;
+            } finally {
+                if (execution.commitment == null) {
+                    execution.close();
+                }
             }
-            inputs = Guests.show(services, runner, Guests.inputs(order));
-        } catch (IOException e) {
-            throw new TaskFailure(FailureKind.DECLINED, e);
+        }
+
+        private Guests.Shown show(PeerId runner, TaskOrder order, ContentPins.Holding holding)
+                throws TaskFailure, InterruptedException {
+            try {
+                // A guest can download only from this node, which need not store what other members replicate.
+                for (Cid root : CapsuleLinks.content(order.job().body())) {
+                    holding.pin(root);
+                }
+                return Guests.show(members, sharing, runner, Guests.inputs(order));
+            } catch (IOException e) {
+                throw new TaskFailure(FailureKind.DECLINED, e);
+            }
         }
     }
 

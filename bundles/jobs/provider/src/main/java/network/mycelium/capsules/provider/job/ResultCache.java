@@ -17,6 +17,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.mycelium.capsules.Capsule;
 import network.mycelium.capsules.CapsuleException;
+import network.mycelium.capsules.Capsules;
+import network.mycelium.capsules.Lineage;
 import network.mycelium.capsules.Outcome;
 import network.mycelium.capsules.ResultBody;
 import network.mycelium.capsules.core.job.Agreement;
@@ -29,11 +31,13 @@ import network.mycelium.capsules.job.JobState;
 import network.mycelium.capsules.job.TaskStatus;
 import network.mycelium.capsules.provider.task.Actions;
 import network.mycelium.capsules.provider.task.ContentTrees;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.capsules.provider.task.RunnerDirectory;
 import network.mycelium.capsules.provider.task.Workers;
 import network.mycelium.identity.Rendezvous;
+import network.mycelium.ipfs.ContentStore;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.multiformats.Cid;
@@ -52,7 +56,11 @@ final class ResultCache {
     private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(1);
 
-    private final JobServices services;
+    private final Host host;
+    private final JobMembers members;
+    private final Capsules capsules;
+    private final Lineage lineage;
+    private final ContentStore content;
     private final RunnerDirectory directory;
     private final Workers workers;
     private final Map<Cid, Accepted> own = new ConcurrentHashMap<>();
@@ -63,8 +71,20 @@ final class ResultCache {
 
     private record Offered(Capsule result, PeerId source) {}
 
-    ResultCache(JobServices services, RunnerDirectory directory, Workers workers, Metrics metrics) {
-        this.services = services;
+    ResultCache(
+            Host host,
+            JobMembers members,
+            Capsules capsules,
+            Lineage lineage,
+            ContentStore content,
+            RunnerDirectory directory,
+            Workers workers,
+            Metrics metrics) {
+        this.host = host;
+        this.members = members;
+        this.capsules = capsules;
+        this.lineage = lineage;
+        this.content = content;
         this.directory = directory;
         this.workers = workers;
         lookups =
@@ -145,18 +165,18 @@ final class ResultCache {
     }
 
     private boolean counts(PeerId signer) {
-        return signer.equals(services.self())
-                || (services.hasAccess(signer, Access.STANDARD) && directory.isTrusted(signer));
+        return signer.equals(members.self())
+                || (members.hasAccess(signer, Access.STANDARD) && directory.isTrusted(signer));
     }
 
     private List<Vote> votes(Cid action, List<Offered> offered, int verify) {
-        List<Capsule> results = new ArrayList<>(services.lineage().results(action, RESULTS_PER_ACTION));
+        List<Capsule> results = new ArrayList<>(lineage.results(action, RESULTS_PER_ACTION));
         offered.forEach(one -> results.add(one.result()));
         List<Vote> votes = results.stream()
                 .filter(result -> counts(result.signer()))
                 .map(result -> Vote.of(result, false))
                 .toList();
-        return Agreement.cacheHit(votes, services.self(), verify);
+        return Agreement.cacheHit(votes, members.self(), verify);
     }
 
     /// Stores the results of a hit, and downloads their content.
@@ -165,7 +185,7 @@ final class ResultCache {
         Outcome outcome = votes.getFirst().outcome();
         Callable<Boolean> probe = () -> {
             for (Cid cid : Actions.content(outcome)) {
-                services.content().stat(ContentTrees.path(cid));
+                content.stat(ContentTrees.path(cid));
             }
             return true;
         };
@@ -173,10 +193,10 @@ final class ResultCache {
             for (Offered one : offered) {
                 if (votes.stream()
                         .anyMatch(vote -> vote.result().equals(one.result().id()))) {
-                    services.capsules().add(one.result().encoded(), List.of(one.source()));
+                    capsules.add(one.result().encoded(), List.of(one.source()));
                 }
             }
-            Outputs.download(services.content(), job, task.action(), outcome);
+            Outputs.download(content, job, task.action(), outcome);
             return true;
         };
         return !workers.gather("job-cache", List.of(probe), LOOKUP_TIMEOUT).isEmpty()
@@ -185,20 +205,20 @@ final class ResultCache {
     }
 
     /// The other members among the first three in the action's rendezvous order.
-    private List<PeerId> keepers(Cid action, Map<String, PeerId> members) {
-        return Rendezvous.order(action.toString(), members.keySet()).stream()
+    private List<PeerId> keepers(Cid action, Map<String, PeerId> byText) {
+        return Rendezvous.order(action.toString(), byText.keySet()).stream()
                 .limit(KEEPERS)
-                .map(members::get)
-                .filter(peer -> !peer.equals(services.self()))
+                .map(byText::get)
+                .filter(peer -> !peer.equals(members.self()))
                 .toList();
     }
 
     private <T> Map<PeerId, List<T>> byKeeper(List<T> items, Function<T, Cid> action, List<PeerId> peers) {
-        Map<String, PeerId> members = new HashMap<>(Map.of(services.self().toString(), services.self()));
-        peers.forEach(peer -> members.put(peer.toString(), peer));
+        Map<String, PeerId> byText = new HashMap<>(Map.of(members.self().toString(), members.self()));
+        peers.forEach(peer -> byText.put(peer.toString(), peer));
         Map<PeerId, List<T>> shares = new HashMap<>();
         for (T item : peers.isEmpty() ? List.<T>of() : items) {
-            keepers(action.apply(item), members)
+            keepers(action.apply(item), byText)
                     .forEach(keeper -> shares.computeIfAbsent(keeper, _ -> new ArrayList<>())
                             .add(item));
         }
@@ -226,12 +246,11 @@ final class ResultCache {
     }
 
     private Cid actionOf(Capsule result) {
-        return services.capsules()
-                .idOf(result.body(ResultBody.class).orElseThrow().action());
+        return capsules.idOf(result.body(ResultBody.class).orElseThrow().action());
     }
 
     private JobReply call(PeerId keeper, JobMessage.Builder message) throws IOException {
-        try (Stream stream = services.host().open(keeper, JobWire.PROTOCOL)) {
+        try (Stream stream = host.open(keeper, JobWire.PROTOCOL)) {
             stream.timeout(JobWire.TIMEOUT);
             JobWire.write(stream, message);
             return JobWire.readReply(stream);
@@ -243,7 +262,7 @@ final class ResultCache {
         List<Capsule> results = new ArrayList<>();
         for (ByteString bytes : encoded) {
             try {
-                Optional.of(services.capsules().verify(bytes.toByteArray()))
+                Optional.of(capsules.verify(bytes.toByteArray()))
                         .filter(capsule -> capsule.body() instanceof ResultBody)
                         .ifPresent(results::add);
             } catch (CapsuleException e) {
@@ -267,7 +286,7 @@ final class ResultCache {
                 .forEach((keeper, tasks) -> workers.start("job-cache", () -> {
                     Iterator<Capsule> results = tasks.stream()
                             .flatMap(task -> task.status().results().stream())
-                            .flatMap(id -> services.capsules().find(id).stream())
+                            .flatMap(id -> capsules.find(id).stream())
                             .iterator();
                     try {
                         while (results.hasNext()) {
@@ -278,7 +297,7 @@ final class ResultCache {
                                             .addAllResults(JobWire.fitting(results)));
                         }
                     } catch (IOException e) {
-                        LOG.log(Level.DEBUG, "results were not sent to the cache on " + services.name(keeper), e);
+                        LOG.log(Level.DEBUG, "results were not sent to the cache on " + members.name(keeper), e);
                     }
                 }));
     }
@@ -287,14 +306,14 @@ final class ResultCache {
     List<ByteString> serve(List<Cid> actions) {
         return JobWire.fitting(actions.stream()
                 .flatMap(action -> votes(action, List.of(), 2).stream())
-                .flatMap(vote -> services.capsules().find(vote.result()).stream())
+                .flatMap(vote -> capsules.find(vote.result()).stream())
                 .iterator());
     }
 
     void store(PeerId sender, List<ByteString> encoded) throws IOException {
         try {
             for (Capsule result : verified(encoded)) {
-                services.capsules().add(result.encoded(), List.of(sender));
+                capsules.add(result.encoded(), List.of(sender));
             }
         } catch (CapsuleException e) {
             throw new IOException("A cache entry of %s was refused: %s".formatted(sender, e.getMessage()), e);

@@ -50,7 +50,7 @@ public final class RunCommands implements CommandGroup {
 
     RunCommands(JobNode node) {
         this.node = node;
-        rows = new JobRows(node.services);
+        rows = new JobRows(node.members, node.capsules);
     }
 
     @Override
@@ -131,7 +131,7 @@ public final class RunCommands implements CommandGroup {
 
     private Shown queued(QueuedJob job) throws JobException {
         int tasks = job.body.each().isPresent()
-                ? new JobPlanner(node.services).items(job.body.each().get()).size()
+                ? node.planner.items(job.body.each().get()).size()
                 : 1;
         Map<String, Object> data = rows.result(node.queue.status(job), List.of());
         data.put("tasks", tasks);
@@ -155,7 +155,7 @@ public final class RunCommands implements CommandGroup {
             String files = "";
             if (target.isPresent() && job.keepsContent()) {
                 files = JobCommands.inDirectory(
-                        JobCommands.write(node.services.content(), status.output(), target.get()), target.get());
+                        JobCommands.write(node.content, status.output(), target.get()), target.get());
             }
             return conclude(a, out, job, files);
         } catch (JobException | IOException e) {
@@ -176,7 +176,7 @@ public final class RunCommands implements CommandGroup {
 
     private Shown await(Arguments a, PrintStream out) throws CommandException, InterruptedException {
         try {
-            QueuedJob job = node.queue.get(node.services.capsules().resolve(a.text("ID")));
+            QueuedJob job = node.queue.get(node.capsules.resolve(a.text("ID")));
             new JobFollower(node, job, job.isOpen() ? streams(a, out) : JobFollower.Streams.NONE, false).follow();
             return conclude(a, out, job, "");
         } catch (JobException | CapsuleException | IOException e) {
@@ -207,8 +207,7 @@ public final class RunCommands implements CommandGroup {
 
     private Shown replay(Arguments a, PrintStream out) throws CommandException, InterruptedException {
         try {
-            Capsule original =
-                    node.services.capsules().fetch(node.services.capsules().resolve(a.text("ID")), List.of());
+            Capsule original = node.capsules.fetch(node.capsules.resolve(a.text("ID")), List.of());
             Map<String, Outcome> expected = new TreeMap<>();
             JobBody body = again(original, a.number("--verify"), expected);
             if (Actions.isImage(body.action())) {
@@ -231,7 +230,7 @@ public final class RunCommands implements CommandGroup {
             List<PeerId> runners =
                     tasks.stream().flatMap(task -> task.runners().stream()).toList();
             return new Shown(
-                    "The replay on %s gave the same outcome.".formatted(node.services.names(runners)),
+                    "The replay on %s gave the same outcome.".formatted(node.members.names(runners)),
                     rows.result(status, tasks));
         } catch (JobException | CapsuleException | IOException e) {
             throw notRun(e);
@@ -242,8 +241,7 @@ public final class RunCommands implements CommandGroup {
     private JobBody again(Capsule original, int verify, Map<String, Outcome> expected) throws JobException {
         if (original.body() instanceof ResultBody result) {
             expected.put("", result.outcome());
-            JobBody job = node.services
-                    .capsules()
+            JobBody job = node.capsules
                     .find(result.job())
                     .flatMap(one -> one.body(JobBody.class))
                     .orElseThrow();

@@ -119,7 +119,7 @@ final class RunOptions {
                     limits(),
                     given.option("--salt", ""));
             Optional<Instant> deadline = given.has("--deadline")
-                    ? Optional.of(node.services.clock().instant().plus(given.duration("--deadline")))
+                    ? Optional.of(node.clock.instant().plus(given.duration("--deadline")))
                     : Optional.empty();
             var body = JobBody.builder(action)
                     .each(each)
@@ -160,7 +160,7 @@ final class RunOptions {
     }
 
     static void requireImageAccess(JobNode node, Arguments caller) throws JobException {
-        Access required = node.services.settings().imageAccess();
+        Access required = node.current.settings().imageAccess();
         if (caller.access().compareTo(required) < 0) {
             throw new JobException("Running an image requires %s access.".formatted(required.text()));
         }
@@ -181,7 +181,7 @@ final class RunOptions {
             return Optional.empty();
         }
         String typed = given.text("--grant");
-        List<String> matches = node.services.current().market().stream()
+        List<String> matches = node.current.market().stream()
                 .flatMap(market -> market.requests().stream())
                 .map(RequestStatus::id)
                 .filter(id -> typed.length() >= 6 && id.startsWith(typed))
@@ -201,7 +201,7 @@ final class RunOptions {
                 ? input.substring(0, equals)
                 : file(source).map(RunOptions::fileName).orElse("");
         if (source.startsWith(JOB) && file(source).isEmpty()) {
-            dependencies.put(name, node.services.capsules().resolve(source.substring(JOB.length())));
+            dependencies.put(name, node.capsules.resolve(source.substring(JOB.length())));
         } else {
             inputs.put(name, content(source));
         }
@@ -239,7 +239,7 @@ final class RunOptions {
             return holding.add(file.get());
         }
         if (source.startsWith(IPFS)) {
-            return node.services.content().stat(source).cid();
+            return node.content.stat(source).cid();
         }
         try {
             return Cid.parse(source);

@@ -10,14 +10,18 @@ import java.net.SocketTimeoutException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.mycelium.capsules.core.job.FailureKind;
 import network.mycelium.capsules.core.job.wire.JobMessage;
 import network.mycelium.capsules.core.job.wire.JobReply;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.JobWire;
 import network.mycelium.capsules.provider.task.TaskFailure;
 import network.mycelium.identity.Presence;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
@@ -33,7 +37,10 @@ final class RunnerLink {
 
     final PeerId runner;
 
-    private final JobServices services;
+    private final Host host;
+    private final JobMembers members;
+    private final InstantSource clock;
+    private final Supplier<Optional<Presence>> presence;
     private final Consumer<String> notes;
     private final ByteString attempt;
     private final Instant begun;
@@ -46,15 +53,25 @@ final class RunnerLink {
     private boolean hasAskedToReveal;
 
     /// @param notes receives sentences for the user
-    RunnerLink(JobServices services, PeerId runner, Consumer<String> notes) throws IOException {
-        this.services = services;
+    RunnerLink(
+            Host host,
+            JobMembers members,
+            InstantSource clock,
+            Supplier<Optional<Presence>> presence,
+            PeerId runner,
+            Consumer<String> notes)
+            throws IOException {
+        this.host = host;
+        this.members = members;
+        this.clock = clock;
+        this.presence = presence;
         this.runner = runner;
         this.notes = notes;
         byte[] random = new byte[JobWire.ATTEMPT_BYTES];
         RANDOM.nextBytes(random);
         this.attempt = ByteString.copyFrom(random);
-        this.stream = services.host().open(runner, JobWire.PROTOCOL);
-        this.begun = services.clock().instant();
+        this.stream = host.open(runner, JobWire.PROTOCOL);
+        this.begun = clock.instant();
         this.heard = begun;
     }
 
@@ -87,14 +104,14 @@ final class RunnerLink {
                 }
                 reply = resume(e);
             }
-            heard = services.clock().instant();
+            heard = clock.instant();
             if (reply.getType() != JobReply.Type.HEARTBEAT) {
                 return reply;
             }
             isResumable = true;
             if (isAway) {
                 isAway = false;
-                notes.accept("%s responds again.".formatted(services.name(runner)));
+                notes.accept("%s responds again.".formatted(members.name(runner)));
             }
         }
     }
@@ -103,8 +120,7 @@ final class RunnerLink {
         var in = new PushbackInputStream(stream.input());
         stream.timeout(CHECK);
         while (!begins(in)) {
-            if (services.current()
-                    .presence()
+            if (presence.get()
                     .filter(known -> known.state(runner) != Presence.State.ALIVE)
                     .isPresent()) {
                 awaitOrGiveUp();
@@ -128,7 +144,7 @@ final class RunnerLink {
     }
 
     private Duration silence() {
-        return Duration.between(heard, services.clock().instant());
+        return Duration.between(heard, clock.instant());
     }
 
     private void awaitOrGiveUp() throws TaskFailure {
@@ -143,7 +159,7 @@ final class RunnerLink {
         if (!isAway) {
             isAway = true;
             notes.accept("%s is unreachable. The task waits for it for up to %d s."
-                    .formatted(services.name(runner), grace.toSeconds()));
+                    .formatted(members.name(runner), grace.toSeconds()));
         }
     }
 
@@ -152,7 +168,7 @@ final class RunnerLink {
         while (true) {
             stream.reset();
             try {
-                stream = services.host().open(runner, JobWire.PROTOCOL);
+                stream = host.open(runner, JobWire.PROTOCOL);
                 JobWire.write(
                         stream,
                         JobMessage.newBuilder().setType(JobMessage.Type.RESUME).setAttempt(attempt));

@@ -16,13 +16,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.capsules.core.job.JobSpec;
 import network.mycelium.capsules.core.job.Placement;
 import network.mycelium.capsules.core.job.Scheduler;
 import network.mycelium.capsules.core.job.SlotShape;
 import network.mycelium.capsules.provider.task.Actions;
-import network.mycelium.capsules.provider.task.JobServices;
+import network.mycelium.capsules.provider.task.JobMembers;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.market.Amounts;
@@ -33,6 +34,7 @@ import network.mycelium.mycorrhiza.market.RequestStatus;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.mycorrhiza.market.Urgency;
 import network.mycelium.node.resources.Reservation;
+import network.mycelium.node.resources.Resources;
 import network.mycelium.node.resources.ResourcesException;
 
 /// Obtains the scheduler's slots from the node's inventory and from the market. One thread owns its state, so no
@@ -74,7 +76,9 @@ final class SlotBroker implements AutoCloseable {
         }
     }
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final Resources resources;
+    private final Supplier<Optional<Market>> currentMarket;
     private final Listener listener;
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofVirtual().name("job-slots").factory());
@@ -86,8 +90,10 @@ final class SlotBroker implements AutoCloseable {
 
     private AutoCloseable listening = () -> {};
 
-    SlotBroker(JobServices services, Listener listener) {
-        this.services = services;
+    SlotBroker(JobMembers members, Resources resources, Supplier<Optional<Market>> currentMarket, Listener listener) {
+        this.members = members;
+        this.resources = resources;
+        this.currentMarket = currentMarket;
         this.listener = listener;
     }
 
@@ -109,8 +115,8 @@ final class SlotBroker implements AutoCloseable {
         post(() -> {
             var request = new Request(slot, job.shape(), placement);
             requests.put(slot, request);
-            if (placement instanceof Placement.Shared(Set<PeerId> members)) {
-                requestGrant(request, members, job.priority(), data);
+            if (placement instanceof Placement.Shared(Set<PeerId> runners)) {
+                requestGrant(request, runners, job.priority(), data);
             } else {
                 update();
             }
@@ -137,7 +143,7 @@ final class SlotBroker implements AutoCloseable {
         return Optional.ofNullable(reasons.get(shape));
     }
 
-    private void requestGrant(Request request, Set<PeerId> members, int priority, Data data) {
+    private void requestGrant(Request request, Set<PeerId> runners, int priority, Data data) {
         followMarket();
         if (market == null) {
             listener.revoked(request.slot);
@@ -145,7 +151,7 @@ final class SlotBroker implements AutoCloseable {
         }
         Duration duration = request.shape.timeout().plus(Scheduler.SLOT_REUSE.multipliedBy(2));
         ResourceRequest wanted = ResourceRequest.of(Actions.amounts(request.shape), duration)
-                .withAccepted(members.stream().limit(MAX_MEMBERS).collect(Collectors.toSet()))
+                .withAccepted(runners.stream().limit(MAX_MEMBERS).collect(Collectors.toSet()))
                 .withDistrusted(Set.of(MARK))
                 .withUrgency(priority == 0 ? Urgency.NORMAL : priority > 0 ? Urgency.HIGH : Urgency.LOW)
                 .withInput(data.bytes(), data.held());
@@ -175,7 +181,7 @@ final class SlotBroker implements AutoCloseable {
     }
 
     private void followMarket() {
-        Market current = services.current().market().orElse(null);
+        Market current = currentMarket.get().orElse(null);
         if (Objects.equals(current, market)) {
             return;
         }
@@ -230,12 +236,12 @@ final class SlotBroker implements AutoCloseable {
     private Optional<String> reserve(Request request) {
         if (request.reservation == null) {
             try {
-                request.reservation = services.resources()
-                        .reserve("job tasks", Actions.amounts(request.shape).resources());
+                request.reservation = resources.reserve(
+                        "job tasks", Actions.amounts(request.shape).resources());
             } catch (ResourcesException e) {
                 return Optional.of(Texts.sentence(e));
             }
-            listener.granted(request.slot, services.self(), "");
+            listener.granted(request.slot, members.self(), "");
         }
         return Optional.empty();
     }

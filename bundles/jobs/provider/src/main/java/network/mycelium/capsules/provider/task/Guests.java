@@ -11,7 +11,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.JobBody;
 import network.mycelium.capsules.core.job.Agreement;
@@ -54,13 +56,14 @@ public final class Guests {
     /// Lets a guest download content until the result is closed. Other members may anyway.
     ///
     /// @throws IOException also if the content is marked as not to be exported
-    public static Shown show(JobServices services, PeerId peer, List<Cid> roots) throws IOException {
-        if (!services.isGuest(peer)) {
+    public static Shown show(
+            JobMembers members, Supplier<Optional<ContentSharing>> sharing, PeerId peer, List<Cid> roots)
+            throws IOException {
+        if (!members.isGuest(peer)) {
             return Shown.NONE;
         }
-        ContentSharing sharing =
-                services.current().sharing().orElseThrow(() -> new IOException("The component ipfs is not ready."));
-        ExportSet blocks = sharing.exportSet();
+        ContentSharing ipfs = sharing.get().orElseThrow(() -> new IOException("The component ipfs is not ready."));
+        ExportSet blocks = ipfs.exportSet();
         try {
             for (Cid root : roots) {
                 blocks.add(root);
@@ -69,7 +72,7 @@ public final class Guests {
             blocks.close();
             throw e;
         }
-        AutoCloseable view = sharing.showToGuests((guest, block) -> guest.equals(peer) && blocks.contains(block));
+        AutoCloseable view = ipfs.showToGuests((guest, block) -> guest.equals(peer) && blocks.contains(block));
         return () -> {
             blocks.close();
             try {

@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,11 +14,13 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.capsules.core.job.Capacity;
 import network.mycelium.capsules.core.job.Runners;
 import network.mycelium.component.Architectures;
+import network.mycelium.component.Director;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.market.Amounts;
@@ -38,7 +41,14 @@ public final class RunnerDirectory {
     private static final Logger LOG = System.getLogger(RunnerDirectory.class.getName());
     private static final Duration FRESH = Duration.ofSeconds(1);
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final Resources resources;
+    private final InstantSource clock;
+    private final Supplier<JobSettings> settings;
+    private final Supplier<Optional<Market>> market;
+    private final Supplier<Optional<Presence>> presence;
+    private final Supplier<Optional<Director>> director;
+    private final Supplier<Optional<Trust>> trust;
     private final Map<PeerId, Double> scores = new ConcurrentHashMap<>();
     /// One that has left since may still have a vote in a task.
     private final Set<PeerId> guests = ConcurrentHashMap.newKeySet();
@@ -56,23 +66,37 @@ public final class RunnerDirectory {
     /// @param problem why it gets no task; empty if it does
     public record Candidate(PeerId peer, Capacity shared, String problem) {}
 
-    public RunnerDirectory(JobServices services) {
-        this.services = services;
+    public RunnerDirectory(
+            JobMembers members,
+            Resources resources,
+            InstantSource clock,
+            Supplier<JobSettings> settings,
+            Supplier<Optional<Market>> market,
+            Supplier<Optional<Presence>> presence,
+            Supplier<Optional<Director>> director,
+            Supplier<Optional<Trust>> trust) {
+        this.members = members;
+        this.resources = resources;
+        this.clock = clock;
+        this.settings = settings;
+        this.market = market;
+        this.presence = presence;
+        this.director = director;
+        this.trust = trust;
     }
 
     /// The other live members that keep the cache with this node. Guests take no part in it.
     public List<PeerId> peers() {
-        return services.isGuest(services.self())
+        return members.isGuest(members.self())
                 ? List.of()
                 : announced()
-                        .filter(peer -> !services.isGuest(peer) && isAlive(peer))
+                        .filter(peer -> !members.isGuest(peer) && isAlive(peer))
                         .toList();
     }
 
     private boolean isAlive(PeerId peer) {
-        return services.current()
-                .presence()
-                .filter(presence -> presence.state(peer) == Presence.State.ALIVE)
+        return presence.get()
+                .filter(known -> known.state(peer) == Presence.State.ALIVE)
                 .isPresent();
     }
 
@@ -81,49 +105,49 @@ public final class RunnerDirectory {
             readAnnouncements();
         }
         return announced.peers().stream()
-                .filter(peer -> services.hasAccess(peer, Access.STANDARD) || services.isGuest(peer));
+                .filter(peer -> members.hasAccess(peer, Access.STANDARD) || members.isGuest(peer));
     }
 
     private void readAnnouncements() {
         Map<PeerId, Optional<String>> architectures = new LinkedHashMap<>();
-        services.current().director().stream()
-                .flatMap(director -> director.nodes().stream())
+        director.get().stream()
+                .flatMap(current -> current.nodes().stream())
                 .filter(report -> report.status().containsKey(STATUS_LINE))
                 .forEach(report -> architectures.put(PeerId.parse(report.peer()), Architectures.find(report)));
-        architectures.remove(services.self());
+        architectures.remove(members.self());
         announced = new Announced(List.copyOf(architectures.keySet()), architectures, System.nanoTime());
     }
 
     /// Empty if it is unknown.
     public Optional<String> architecture(PeerId peer) {
-        return peer.equals(services.self())
+        return peer.equals(members.self())
                 ? Optional.of(Architectures.here())
                 : announced.architectures().getOrDefault(peer, Optional.empty());
     }
 
     /// The known architectures of this node and of the other members that run this component.
     public SortedSet<String> architectures() {
-        return Stream.concat(Stream.of(services.self()), announced().filter(peer -> !services.isGuest(peer)))
+        return Stream.concat(Stream.of(members.self()), announced().filter(peer -> !members.isGuest(peer)))
                 .flatMap(peer -> architecture(peer).stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
     public boolean isTrusted(PeerId peer) {
-        Optional<Trust> trust = services.current().trust();
-        if (trust.isEmpty() || peer.equals(services.self())) {
+        Optional<Trust> current = trust.get();
+        if (current.isEmpty() || peer.equals(members.self())) {
             return true;
         }
         if (System.nanoTime() - scoresReadAt > FRESH.toNanos()) {
             scoresReadAt = System.nanoTime();
             scores.clear();
         }
-        return scores.computeIfAbsent(peer, _ -> trust.get().of(peer).score())
-                >= services.settings().minTrust();
+        return scores.computeIfAbsent(peer, _ -> current.get().of(peer).score())
+                >= settings.get().minTrust();
     }
 
     /// As [#readOffers], unless that has just been done.
     public void refreshOffers() {
-        if (Duration.between(offers.readAt(), services.clock().instant()).abs().compareTo(FRESH) >= 0) {
+        if (Duration.between(offers.readAt(), clock.instant()).abs().compareTo(FRESH) >= 0) {
             readOffers();
         }
     }
@@ -132,28 +156,28 @@ public final class RunnerDirectory {
     public void readOffers() {
         readAnnouncements();
         Map<PeerId, OfferStatus> read = new HashMap<>();
-        Optional<Market> market = services.current().market();
+        Optional<Market> current = market.get();
         try {
-            if (market.isPresent()) {
-                market.get().offers().forEach(offer -> read.put(offer.provider(), offer));
+            if (current.isPresent()) {
+                current.get().offers().forEach(offer -> read.put(offer.provider(), offer));
             }
         } catch (MarketException e) {
             LOG.log(Level.DEBUG, "the offers were not read", e);
             read.putAll(offers.byProvider());
         }
-        offers = new Offers(read, services.clock().instant());
+        offers = new Offers(read, clock.instant());
     }
 
     /// This node first. Does not use the network.
     public List<Candidate> candidates() {
-        Map<PeerId, OfferStatus> known = services.current().market().isPresent() ? offers.byProvider() : Map.of();
-        return Stream.concat(Stream.of(services.self()), announced())
+        Map<PeerId, OfferStatus> known = market.get().isPresent() ? offers.byProvider() : Map.of();
+        return Stream.concat(Stream.of(members.self()), announced())
                 .map(peer -> candidate(peer, known.get(peer)))
                 .toList();
     }
 
     private Candidate candidate(PeerId peer, OfferStatus offer) {
-        if (!peer.equals(services.self()) && !isAlive(peer)) {
+        if (!peer.equals(members.self()) && !isAlive(peer)) {
             return new Candidate(peer, Capacity.NONE, "unreachable");
         }
         if (offer == null) {
@@ -171,13 +195,13 @@ public final class RunnerDirectory {
         Map<PeerId, Capacity> shared = candidates().stream()
                 .filter(candidate -> candidate.problem().isEmpty())
                 .collect(Collectors.toMap(Candidate::peer, Candidate::shared));
-        Map<Resource, Resources.Usage> usage = services.resources().usage();
+        Map<Resource, Resources.Usage> usage = resources.usage();
         var own = new Capacity(
                 ResourceAmounts.from(resource -> usage.get(resource).total()), Optional.of(Architectures.here()));
         shared.keySet().stream()
-                .filter(peer -> !peer.equals(services.self()) && services.isGuest(peer))
+                .filter(peer -> !peer.equals(members.self()) && members.isGuest(peer))
                 .forEach(guests::add);
-        guests.removeIf(peer -> services.hasAccess(peer, Access.STANDARD));
-        return new Runners(shared, services.settings().runLocally() ? own : Capacity.NONE, Set.copyOf(guests));
+        guests.removeIf(peer -> members.hasAccess(peer, Access.STANDARD));
+        return new Runners(shared, settings.get().runLocally() ? own : Capacity.NONE, Set.copyOf(guests));
     }
 }

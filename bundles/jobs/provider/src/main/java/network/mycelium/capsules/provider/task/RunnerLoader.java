@@ -3,7 +3,9 @@ package network.mycelium.capsules.provider.task;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -11,9 +13,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import network.mycelium.capsules.core.job.FailureKind;
 import network.mycelium.capsules.runner.JobRunner;
 import network.mycelium.capsules.runner.Program;
+import network.mycelium.component.ComponentManager;
 import network.mycelium.component.Lease;
 
 /// Finds the [JobRunner] of a kind, and loads the component of a built-in kind if necessary. Thread-safe.
@@ -25,7 +29,9 @@ public final class RunnerLoader implements AutoCloseable {
     private static final Map<String, String> COMPONENTS = Map.of(Program.WASM, "wasm", Program.IMAGE, "containers");
     private static final Duration REGISTRATION = Duration.ofSeconds(30);
 
-    private final JobServices services;
+    private final ComponentManager components;
+    private final InstantSource clock;
+    private final Supplier<List<JobRunner>> runners;
     private final Runnable used;
 
     /// Guarded by this, as are the following fields.
@@ -49,8 +55,11 @@ public final class RunnerLoader implements AutoCloseable {
     }
 
     /// @param used called when a later [#sweep] has something to release
-    public RunnerLoader(JobServices services, Runnable used) {
-        this.services = services;
+    public RunnerLoader(
+            ComponentManager components, InstantSource clock, Supplier<List<JobRunner>> runners, Runnable used) {
+        this.components = components;
+        this.clock = clock;
+        this.runners = runners;
         this.used = used;
     }
 
@@ -94,13 +103,13 @@ public final class RunnerLoader implements AutoCloseable {
     private void leave() {
         synchronized (this) {
             users--;
-            unusedSince = services.clock().instant();
+            unusedSince = clock.instant();
         }
         used.run();
     }
 
     private Optional<JobRunner> find(String kind) {
-        return services.current().runners().stream()
+        return runners.get().stream()
                 .filter(runner -> runner.kind().equals(kind))
                 .findFirst();
     }
@@ -116,7 +125,7 @@ public final class RunnerLoader implements AutoCloseable {
         synchronized (this) {
             lease = leases.get(kind);
             if (lease == null || lease.isDone()) {
-                lease = services.components().acquireLater(component, "jobs");
+                lease = components.acquireLater(component, "jobs");
                 Optional.ofNullable(leases.put(kind, lease)).ifPresent(RunnerLoader::release);
             }
         }
@@ -147,7 +156,7 @@ public final class RunnerLoader implements AutoCloseable {
     ///
     /// @return whether a lease is left
     public synchronized boolean sweep() {
-        if (users == 0 && unusedSince.isBefore(services.clock().instant().minus(LINGER))) {
+        if (users == 0 && unusedSince.isBefore(clock.instant().minus(LINGER))) {
             close();
         }
         return !leases.isEmpty();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.capsules.Action;
 import network.mycelium.capsules.CapsuleException;
@@ -28,7 +29,10 @@ import network.mycelium.capsules.runner.ProgramException;
 import network.mycelium.capsules.runner.RunLimits;
 import network.mycelium.capsules.runner.RunRequest;
 import network.mycelium.capsules.runner.RunResult;
+import network.mycelium.capsules.runner.SharedCapacity;
+import network.mycelium.ipfs.ContentStore;
 import network.mycelium.libp2p.multiformats.Cid;
+import network.mycelium.mycorrhiza.market.Market;
 import network.mycelium.node.metrics.Counter;
 import network.mycelium.node.metrics.Labelled;
 import network.mycelium.node.metrics.Metrics;
@@ -49,7 +53,11 @@ public final class TaskExecutor {
 
     public final JobUsage usage = new JobUsage(System::nanoTime);
 
-    private final JobServices services;
+    private final JobMembers members;
+    private final Capsules capsules;
+    private final ContentStore content;
+    private final Grants grants;
+    private final Supplier<Optional<Market>> market;
     private final ContentPins pins;
     private final WorkDirectory work;
     private final RunnerLoader loader;
@@ -58,8 +66,20 @@ public final class TaskExecutor {
     private final Labelled<Counter> runs;
 
     public TaskExecutor(
-            JobServices services, ContentPins pins, WorkDirectory work, RunnerLoader loader, Metrics metrics) {
-        this.services = services;
+            JobMembers members,
+            Capsules capsules,
+            ContentStore content,
+            Grants grants,
+            Supplier<Optional<Market>> market,
+            ContentPins pins,
+            WorkDirectory work,
+            RunnerLoader loader,
+            Metrics metrics) {
+        this.members = members;
+        this.capsules = capsules;
+        this.content = content;
+        this.grants = grants;
+        this.market = market;
         this.pins = pins;
         this.work = work;
         this.loader = loader;
@@ -87,7 +107,7 @@ public final class TaskExecutor {
                 RunnerLoader.Use use = loader.use(action.kind())) {
             execution.run(use.runner, sink);
             usage.add(Capsules.brief(order.job().id()), execution.result.usage());
-            runs.with(order.job().signer().equals(services.self()) ? "self" : "member")
+            runs.with(order.job().signer().equals(members.self()) ? "self" : "member")
                     .add();
             complete = true;
             return execution;
@@ -119,13 +139,13 @@ public final class TaskExecutor {
             ProgressDeadline deadline = ProgressDeadline.after(GRANT_WAIT);
             while (true) {
                 try {
-                    Grants.Provided grant = services.grants().provided().stream()
+                    Grants.Provided grant = grants.provided().stream()
                             .filter(one -> one.id().equals(order.grant())
                                     && one.holder().equals(holder))
                             .findFirst()
                             .orElseThrow(() -> new NoSuchElementException("This node provides no such grant."));
                     String purpose = "job " + Capsules.brief(order.job().id());
-                    return services.grants().reserveIn(grant, purpose, amounts, this::grantEnded);
+                    return grants.reserveIn(grant, purpose, amounts, this::grantEnded);
                 } catch (ResourcesException | NoSuchElementException e) {
                     if (!deadline.sleep(polling.interval())) {
                         throw new TaskFailure(FailureKind.TRANSIENT, e);
@@ -168,9 +188,7 @@ public final class TaskExecutor {
         void run(JobRunner runner, OutputSink sink) throws ProgramException, IOException, InterruptedException {
             Action action = order.task().action();
             RunLimits limits = Actions.limits(action);
-            long room = Actions.isImage(action)
-                    ? Files.getFileStore(services.workDirectory()).getUsableSpace()
-                    : limits.memoryBytes();
+            long room = Actions.isImage(action) ? work.usableSpace() : limits.memoryBytes();
             try (WorkDirectory.Inputs code = work.inputs(MAX_PROGRAM_BYTES);
                     WorkDirectory.Inputs data = work.inputs(room);
                     var out = new OutputSpool(stdout, OutputSink.Channel.STDOUT, sink);
@@ -193,9 +211,9 @@ public final class TaskExecutor {
                 String reuseKey = order.job().signer() + " " + action.program();
                 var request = new RunRequest(
                         program, action.arguments(), action.environment(), inputs, output, limits, seed, reuseKey);
-                result = order.job().signer().equals(services.self())
+                result = order.job().signer().equals(members.self())
                         ? runner.run(request, out, error)
-                        : runner.runShared(request, services::shared, out, error);
+                        : runner.runShared(request, TaskExecutor.this::shared, out, error);
             }
             String failure =
                     result.reason().substring(0, Math.min(result.reason().length(), Outcome.MAX_FAILURE));
@@ -207,7 +225,7 @@ public final class TaskExecutor {
             if (order.possession().isPresent()
                     && !MessageDigest.isEqual(
                             order.possession().get().toByteArray(),
-                            Guests.possession(services.content(), order.job().signer(), order))) {
+                            Guests.possession(content, order.job().signer(), order))) {
                 throw new ProgramException("A guest can use only a program and inputs that it has itself.");
             }
         }
@@ -224,7 +242,7 @@ public final class TaskExecutor {
                     }
                 }
             }
-            Cid cid = services.content().cidOf(path);
+            Cid cid = content.cidOf(path);
             products.put(path, cid);
             return Optional.of(cid);
         }
@@ -232,7 +250,7 @@ public final class TaskExecutor {
         @Override
         public Commitment commitment() {
             return Commitment.of(
-                    salt, services.self(), order.job().id(), order.task().actionId(), outcome);
+                    salt, members.self(), order.job().id(), order.task().actionId(), outcome);
         }
 
         @Override
@@ -246,9 +264,7 @@ public final class TaskExecutor {
                     order.job().id(), order.task().name(), order.task().action(), outcome, usage);
             try {
                 return new Reveal(
-                        services.capsules().sign(body, order.parents()),
-                        ByteString.copyFrom(salt),
-                        !result.reproducible());
+                        capsules.sign(body, order.parents()), ByteString.copyFrom(salt), !result.reproducible());
             } catch (CapsuleException e) {
                 throw new TaskFailure(FailureKind.TRANSIENT, e);
             }
@@ -259,5 +275,15 @@ public final class TaskExecutor {
             Stream.of(output, stdout, stderr).filter(Files::exists).forEach(work::delete);
             holding.close();
         }
+    }
+
+    /// What the owner shares in the market now.
+    private SharedCapacity shared() {
+        return market.get()
+                .flatMap(current -> current.status().offer())
+                .filter(offer -> offer.unavailable().isEmpty())
+                .map(offer -> offer.terms().amounts())
+                .map(amounts -> new SharedCapacity(amounts.milliCpus(), amounts.memoryBytes()))
+                .orElse(SharedCapacity.NONE);
     }
 }

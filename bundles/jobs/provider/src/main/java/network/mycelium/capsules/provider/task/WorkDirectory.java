@@ -54,6 +54,10 @@ public final class WorkDirectory {
         BackupMarks.never(root);
     }
 
+    long usableSpace() throws IOException {
+        return Files.getFileStore(root).getUsableSpace();
+    }
+
     /// A path where nothing is.
     Path newPath() {
         return root.resolve(Long.toString(names.incrementAndGet()));

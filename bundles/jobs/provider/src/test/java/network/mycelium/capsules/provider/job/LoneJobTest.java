@@ -135,8 +135,7 @@ class LoneJobTest {
                 .isEmpty();
         assertThat(node.job("get " + first + " files").out()).isEqualTo("2 files in files/.");
         Cid result = Cid.parse(ended.getJSONArray("results").getString(0));
-        assertThat(node.jobs.services.capsules().find(result).orElseThrow().parents())
-                .hasSize(3);
+        assertThat(node.jobs.capsules.find(result).orElseThrow().parents()).hasSize(3);
     }
 
     @Test

@@ -82,7 +82,7 @@ class NetworkJobTest {
         Cid action = founder.jobs.store.all().getFirst().endedTasks().getFirst().action();
         await().until(() -> List.of(oak, elm, ash).stream()
                         .filter(node ->
-                                node.jobs.services.lineage().results(action, 9).size() == 3)
+                                node.capsules.lineage().results(action, 9).size() == 3)
                         .count()
                 >= 2);
         assertThat(late.run("--input books --verify 3 cat:books copy:books"))
@@ -108,7 +108,7 @@ class NetworkJobTest {
                 .allMatch(
                         node -> node.wasm.runs.get() == 1 && node.jobs.summary().contains("0 tasks")));
         assertThat(oak.pins()).isEmpty();
-        assertThat(oak.jobs.services.lineage().descendants(Cid.parse(job), 9)).isEmpty();
+        assertThat(oak.capsules.lineage().descendants(Cid.parse(job), 9)).isEmpty();
         assertThat(founder.job("logs " + job).out()).isEmpty();
     }
 
@@ -267,12 +267,12 @@ class NetworkJobTest {
         Cid lost = founder.content.cidOf(network.files.resolve("books/a"));
         var outcome = new Outcome(0, "", Optional.empty(), Optional.of(lost), Optional.empty(), 1);
         for (Node signer : List.of(oak, elm)) {
-            Capsules capsules = signer.jobs.services.capsules();
+            Capsules capsules = signer.jobs.capsules;
             capsules.add(job.encoded(), List.of());
             Capsule result = capsules.sign(
                     new ResultBody(job.id(), "", ((JobBody) job.body()).action(), outcome, ResultBody.Usage.NONE),
                     List.of());
-            founder.jobs.services.capsules().add(result.encoded(), List.of());
+            founder.jobs.capsules.add(result.encoded(), List.of());
         }
         resumeAllBut(founder);
         assertThat(founder.run("pause print:true").ok().out()).isEqualTo("true");

@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.provider.capsule.TestCapsuleNode;
 import network.mycelium.capsules.provider.task.ContentPins;
-import network.mycelium.capsules.provider.task.JobServices;
 import network.mycelium.capsules.provider.task.JobSettings;
 import network.mycelium.capsules.provider.task.RunnerDirectory;
 import network.mycelium.capsules.runner.JobRunner;
@@ -185,7 +184,7 @@ final class TestJobNetwork implements AutoCloseable {
                 market.isIdle() && running.values().stream().allMatch(node -> node.wasm.running.get() == 0));
     }
 
-    final class Node implements JobServices.Changing {
+    final class Node implements JobNode.Changing {
         final String name;
         final PeerId id;
         final ScriptedRunner wasm = new ScriptedRunner(Program.WASM);
@@ -203,7 +202,7 @@ final class TestJobNetwork implements AutoCloseable {
         final List<Cid> shown = new CopyOnWriteArrayList<>();
 
         private final TestStores stores;
-        private final TestCapsuleNode capsules;
+        final TestCapsuleNode capsules;
         private final Market ownMarket;
 
         private Node(String name) throws IOException {
@@ -230,7 +229,7 @@ final class TestJobNetwork implements AutoCloseable {
                             "isGuest",
                                     a -> identity.isGuest((PeerId) a.getFirst())
                                             && !(deniesBeingGuest && a.contains(id))));
-            jobs = new JobNode(new JobServices(
+            jobs = new JobNode(
                     host,
                     own,
                     capsules.capsules(),
@@ -242,7 +241,7 @@ final class TestJobNetwork implements AutoCloseable {
                     components,
                     directory.resolve(name + "-work"),
                     () -> Instant.now().plusMillis(skippedMillis.get()),
-                    this));
+                    this);
             jobs.start();
         }
 

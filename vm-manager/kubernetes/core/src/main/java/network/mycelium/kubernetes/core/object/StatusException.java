@@ -114,6 +114,11 @@ public final class StatusException extends RuntimeException {
         return code;
     }
 
+    /// Whether another write came first.
+    public boolean isConflict() {
+        return code == 409;
+    }
+
     public String reason() {
         return reason;
     }

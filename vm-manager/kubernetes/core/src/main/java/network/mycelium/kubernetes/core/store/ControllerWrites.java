@@ -86,7 +86,7 @@ public final class ControllerWrites {
                 }
                 return Optional.of(store.put(next.get(), version));
             } catch (StatusException e) {
-                if (e.code() != 409 || attempt == ATTEMPTS) {
+                if (!e.isConflict() || attempt == ATTEMPTS) {
                     throw e;
                 }
                 store.sync();

@@ -97,7 +97,7 @@ public final class StoreComponent {
                 coordination, authority, stores.log(LOG_NAME, new Log.Options(LOG_QUOTA, true)), clock, () -> maxBytes);
         follower = new StoreFollower(store);
         store.whenLagging(following::wake);
-        repair = new StoreRepair(store);
+        repair = store.repair();
         restore = new NetworkRestore(Path.of(context.getProperty("mycelium.home")), store);
         writes = new ControllerWrites(store, clock, UUID::randomUUID);
         collector = new GarbageCollector(store, writes, clock);
@@ -139,7 +139,7 @@ public final class StoreComponent {
 
     private void repair() {
         try {
-            repair.flush();
+            store.flush();
             if (loaded) {
                 repair.pass();
             }
@@ -209,7 +209,7 @@ public final class StoreComponent {
             loop.join();
         }
         try {
-            repair.flush();
+            store.flush();
         } catch (StorageException e) {
             LOG.log(Level.WARNING, "the local copy of the Kubernetes objects is incomplete: {0}", e.getMessage());
         }

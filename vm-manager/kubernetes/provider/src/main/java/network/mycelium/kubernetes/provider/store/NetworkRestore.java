@@ -63,7 +63,7 @@ public record NetworkRestore(Path home, SignedStore store) {
     public void adopt() throws IOException, CoordinationException {
         Revisions revisions = Revisions.read(home.resolve(REVISIONS));
         store.sync();
-        new StoreRepair(store).adopt(false, (value, signed) -> revisions.counted(value, signed, store.authority));
+        store.repair().adopt(false, (value, signed) -> revisions.counted(value, signed, store.authority));
         AtomicFiles.delete(home.resolve(REVISIONS));
     }
 }

@@ -36,9 +36,9 @@ public final class SignedStore extends CachedStore {
 
     final Coordination coordination;
     final Authority authority;
-    final AcceptedLog log;
+    private final AcceptedLog log;
     final AcceptedObjects objects;
-    final InstantSource clock;
+    private final InstantSource clock;
     private final LongSupplier maxBytes;
     private volatile Base base;
     private volatile Runnable lagging = () -> {};
@@ -54,6 +54,15 @@ public final class SignedStore extends CachedStore {
         this.objects = new AcceptedObjects(authority, cache(), this.log, clock);
         this.clock = clock;
         this.maxBytes = maxBytes;
+    }
+
+    public StoreRepair repair() {
+        return new StoreRepair(this, objects, coordination, authority, clock);
+    }
+
+    /// Writes the accepted values to this node's disk.
+    public void flush() {
+        log.flush();
     }
 
     /// Sets what runs when a caller has to wait for the [StoreFollower].

@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +17,7 @@ import network.mycelium.kubernetes.core.object.ObjectKey;
 import network.mycelium.kubernetes.core.object.StatusException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.command.TerminalText;
+import network.mycelium.spores.Coordination;
 import network.mycelium.spores.CoordinationException;
 import network.mycelium.spores.KeyValue;
 import network.mycelium.spores.Range;
@@ -34,15 +36,21 @@ public final class StoreRepair {
 
     private final SignedStore store;
     private final AcceptedObjects objects;
+    private final Coordination coordination;
+    private final Authority authority;
+    private final InstantSource clock;
 
-    public StoreRepair(SignedStore store) {
+    StoreRepair(
+            SignedStore store,
+            AcceptedObjects objects,
+            Coordination coordination,
+            Authority authority,
+            InstantSource clock) {
         this.store = store;
-        this.objects = store.objects;
-    }
-
-    /// Writes the accepted values to this node's disk.
-    public void flush() {
-        store.log.flush();
+        this.objects = objects;
+        this.coordination = coordination;
+        this.authority = authority;
+        this.clock = clock;
     }
 
     /// @throws StatusException if the group is not reached
@@ -50,21 +58,21 @@ public final class StoreRepair {
         Map<ObjectKey, AcceptedObjects.Rejected> rejected = objects.rejected();
         for (Map.Entry<ObjectKey, AcceptedObjects.Rejected> entry : rejected.entrySet()) {
             PeerId signer = entry.getValue().signer();
-            if (signer != null && store.authority.isOperator(signer)) {
+            if (signer != null && authority.isOperator(signer)) {
                 reconsider(entry.getKey());
             }
         }
         if (!store.isWritable()) {
             return;
         }
-        Instant now = store.clock.instant();
+        Instant now = clock.instant();
         objects.rejected().forEach((key, value) -> {
             if (!now.isBefore(value.since().plus(GRACE_PERIOD))) {
                 signAgain(key);
             }
         });
         Map<PeerId, Boolean> operators = new HashMap<>();
-        objects.accepted(value -> !operators.computeIfAbsent(value.signer(), store.authority::isOperator))
+        objects.accepted(value -> !operators.computeIfAbsent(value.signer(), authority::isOperator))
                 .keySet()
                 .forEach(this::signAgain);
         purge(ChronoUnit.MICROS.between(Instant.EPOCH, now.minus(DELETION_RETENTION)));
@@ -72,7 +80,7 @@ public final class StoreRepair {
     }
 
     private void reconsider(ObjectKey key) throws CoordinationException {
-        Optional<KeyValue> value = store.coordination.get(StoreKeys.of(key));
+        Optional<KeyValue> value = coordination.get(StoreKeys.of(key));
         synchronized (objects) {
             if (value.isPresent()
                     && value.get().modified() == objects.head(key).modified()
@@ -100,7 +108,7 @@ public final class StoreRepair {
             store.commit(key, content, sequence, head);
             return true;
         } catch (StatusException e) {
-            if (e.code() != 409) {
+            if (!e.isConflict()) {
                 throw e;
             }
             return false;
@@ -114,7 +122,7 @@ public final class StoreRepair {
         for (Map.Entry<ObjectKey, AcceptedObjects.Accepted> entry : old.entrySet()) {
             String key = StoreKeys.of(entry.getKey());
             if (entry.getValue().version() < horizon) {
-                store.coordination.commit(
+                coordination.commit(
                         Transaction.when(new Unchanged(key, entry.getValue().version()))
                                 .then(new Delete(Range.of(key))));
             }
@@ -127,7 +135,7 @@ public final class StoreRepair {
     /// @param dryRun whether only to list them
     /// @return the signer of each, by object
     public Map<String, PeerId> adopt(boolean dryRun) throws CoordinationException {
-        return adopt(dryRun, (value, signed) -> store.authority.wasOperator(signed.signer()) && isUnknown(value));
+        return adopt(dryRun, (value, signed) -> authority.wasOperator(signed.signer()) && isUnknown(value));
     }
 
     private boolean isUnknown(KeyValue value) {
@@ -141,20 +149,20 @@ public final class StoreRepair {
         for (ObjectKey key : objects.rejected().keySet()) {
             AcceptedObjects.Head head = objects.head(key);
             Optional<KeyValue> value =
-                    store.coordination.get(StoreKeys.of(key)).filter(found -> found.modified() == head.modified());
+                    coordination.get(StoreKeys.of(key)).filter(found -> found.modified() == head.modified());
             if (value.isEmpty()) {
                 continue;
             }
             try {
-                ObjectRecord.Signed signed = ObjectRecord.open(
-                        store.authority.envelopes(), value.get().value());
+                ObjectRecord.Signed signed =
+                        ObjectRecord.open(authority.envelopes(), value.get().value());
                 ObjectRecord record = signed.record();
-                if (record.network().equals(store.authority.networkId())
+                if (record.network().equals(authority.networkId())
                         && record.key().equals(key.toString())
                         && record.sequence() >= head.sequence()
                         && approves.test(value.get(), signed)
                         && isReadable(record)
-                        && (dryRun || commit(key, record.object(store.authority), record.sequence(), head))) {
+                        && (dryRun || commit(key, record.object(authority), record.sequence(), head))) {
                     adopted.put(key.toString(), signed.signer());
                 }
             } catch (IllegalArgumentException e) {
@@ -166,7 +174,7 @@ public final class StoreRepair {
 
     private boolean isReadable(ObjectRecord record) {
         try {
-            record.object(store.authority);
+            record.object(authority);
             return true;
         } catch (StatusException e) {
             LOG.log(Level.WARNING, "{0} stays ignored: {1}", TerminalText.line(record.key()), e.getMessage());

@@ -215,7 +215,7 @@ class SignedStoreTest extends StoreFixture {
         for (int i = 0; i < 20; i++) {
             random.nextBytes(noise);
             ash.put(A, Base64.getEncoder().encodeToString(noise));
-            ash.repair.flush();
+            ash.store.flush();
         }
         assertThat(ash.log.next() - ash.log.first()).isLessThan(12);
         ash.stop();

@@ -64,7 +64,7 @@ abstract class StoreFixture {
             log = disk.stores().log("objects", new Log.Options(1 << 30, true));
             store = new SignedStore(spore, this, log, () -> now, () -> maxBytes);
             follower = new StoreFollower(store);
-            repair = new StoreRepair(store);
+            repair = store.repair();
             nodes.add(this);
             follow();
         }
@@ -78,7 +78,7 @@ abstract class StoreFixture {
         }
 
         void stop() {
-            repair.flush();
+            store.flush();
             disk.close();
             nodes.remove(this);
         }

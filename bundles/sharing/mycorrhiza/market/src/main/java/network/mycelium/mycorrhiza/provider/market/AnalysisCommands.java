@@ -127,7 +127,7 @@ public final class AnalysisCommands extends MarketCommandGroup {
     }
 
     private Table flows(Arguments a) {
-        long now = market().services.clock().millis();
+        long now = market().clock.millis();
         Duration window = a.duration("--window");
         var analyzer = new FlowAnalyzer(now - window.toMillis(), now);
         MarketQueries.Coverage coverage =
@@ -181,7 +181,7 @@ public final class AnalysisCommands extends MarketCommandGroup {
 
     private Shown predict(Arguments a) {
         int horizon = a.number("--horizon");
-        long now = market().services.clock().millis();
+        long now = market().clock.millis();
         List<DemandHistory> histories = ResourceTypes.GRANTED.stream()
                 .map(_ -> new DemandHistory(now - GrantLog.RETENTION.toMillis(), now))
                 .toList();

@@ -58,14 +58,14 @@ abstract class MarketCommandGroup implements CommandGroup {
     }
 
     Set<PeerId> members(Arguments a, String option) {
-        NetworkIdentity identity = market().services.identity();
+        NetworkIdentity identity = market().identity;
         return a.list(option, "").stream()
                 .map(name -> identity.named(name).peer())
                 .collect(Collectors.toSet());
     }
 
     String name(PeerId peer) {
-        return market().services.name(peer);
+        return market().name(peer);
     }
 
     /// People read amounts as text, and [#forPrograms] turns them into numbers.

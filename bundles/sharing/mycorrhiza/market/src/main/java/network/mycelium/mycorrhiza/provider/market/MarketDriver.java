@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
@@ -14,6 +15,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.Network;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
 import network.mycelium.mycorrhiza.core.market.context.MarketPorts;
 import network.mycelium.mycorrhiza.market.Grant;
@@ -26,6 +30,9 @@ import network.mycelium.mycorrhiza.provider.market.host.JobRunner;
 import network.mycelium.mycorrhiza.provider.market.host.MeasuredSpeed;
 import network.mycelium.mycorrhiza.provider.market.host.UpdateHold;
 import network.mycelium.node.command.TerminalText;
+import network.mycelium.node.resources.Resources;
+import network.mycelium.storage.Database;
+import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.trust.Trust;
 
@@ -54,7 +61,8 @@ final class MarketDriver implements AutoCloseable {
     final JobRunner jobs;
     final MarketEvents events;
 
-    private final NodeServices services;
+    private final NetworkIdentity identity;
+    private final InstantSource clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition requestChanged = lock.newCondition();
     private final MarketTransport transport;
@@ -63,24 +71,31 @@ final class MarketDriver implements AutoCloseable {
     private AutoCloseable protocol = () -> {};
     private boolean stopped;
 
-    MarketDriver(NodeServices services, Supplier<Optional<Trust>> trust) {
-        this.services = services;
-        updates = new UpdateHold(services.clock());
-        String network = services.identity()
-                .network()
+    MarketDriver(
+            Host host,
+            Envelopes envelopes,
+            NetworkIdentity identity,
+            Resources resources,
+            Stores stores,
+            Database database,
+            InstantSource clock,
+            Supplier<Optional<Trust>> trust) {
+        this.identity = identity;
+        this.clock = clock;
+        updates = new UpdateHold(clock);
+        String network = identity.network()
                 .map(Network::id)
                 .orElseThrow(() -> new IllegalStateException("This node has left its network."));
-        store = new MarketStore(services.stores(), network);
-        history = new GrantLog(services.database(), services.clock(), network);
-        inventory = new GrantInventory(services.resources(), updates::isDraining);
+        store = new MarketStore(stores, network);
+        history = new GrantLog(database, clock, network);
+        inventory = new GrantInventory(resources, updates::isDraining);
         jobs = new JobRunner(inventory, speed, this::finished);
-        events =
-                new MarketEvents(services.clock(), trust, history, inventory, jobs, metrics, requestChanged::signalAll);
-        transport = new MarketTransport(services.host(), metrics.lostMessages);
+        events = new MarketEvents(clock, trust, history, inventory, jobs, metrics, requestChanged::signalAll);
+        transport = new MarketTransport(host, metrics.lostMessages);
         lock.lock();
         try {
-            node = new MarketNode(new MarketPorts(
-                    services.clock(), new SecureRandom(), services.envelopes(), transport, inventory, store, events));
+            node = new MarketNode(
+                    new MarketPorts(clock, new SecureRandom(), envelopes, transport, inventory, store, events));
             node.corruptEntries()
                     .forEach(
                             entry -> LOG.log(Level.WARNING, "Removed a corrupt entry of the market state: {0}", entry));
@@ -93,7 +108,7 @@ final class MarketDriver implements AutoCloseable {
         store.start();
         history.start();
         timers.start();
-        protocol = transport.serve(services.identity(), (from, message) -> ifRunning(n -> n.receive(from, message)));
+        protocol = transport.serve(identity, (from, message) -> ifRunning(n -> n.receive(from, message)));
     }
 
     /// @throws IllegalStateException if the market has stopped
@@ -160,7 +175,7 @@ final class MarketDriver implements AutoCloseable {
 
     private Duration untilDeadline() {
         return node.nextDeadline()
-                .map(deadline -> Duration.between(services.clock().instant(), deadline))
+                .map(deadline -> Duration.between(clock.instant(), deadline))
                 .map(wait -> wait.compareTo(LONGEST_WAIT) < 0 ? wait : LONGEST_WAIT)
                 .orElse(ControlLoop.UNTIL_WOKEN);
     }
@@ -170,8 +185,7 @@ final class MarketDriver implements AutoCloseable {
         call(MarketNode::grants).stream()
                 .flatMap(grant -> Stream.of(grant.provider(), grant.requester()))
                 .distinct()
-                .filter(peer ->
-                        services.identity().member(peer).map(Member::revoked).orElse(true))
+                .filter(peer -> identity.member(peer).map(Member::revoked).orElse(true))
                 .forEach(peer -> change(n -> n.revoke(peer)));
     }
 

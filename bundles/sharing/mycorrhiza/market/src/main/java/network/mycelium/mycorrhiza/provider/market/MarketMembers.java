@@ -1,12 +1,15 @@
 package network.mycelium.mycorrhiza.provider.market;
 
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.component.Director;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Rendezvous;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.context.MarketMember;
 import network.mycelium.node.command.Access;
@@ -19,15 +22,20 @@ record MarketMembers(List<MarketMember> order, boolean selfInMaintenance) {
     static final String MEMBER = "member";
 
     /// @param role this node's status line, which its own report may not have yet
-    static MarketMembers read(NodeServices node, String role, boolean groupByInviter) {
-        String self = node.host().id().toString();
+    static MarketMembers read(
+            Host host,
+            NetworkIdentity identity,
+            Director director,
+            InstantSource clock,
+            String role,
+            boolean groupByInviter) {
+        String self = host.id().toString();
         Map<String, String> roles = new HashMap<>();
         boolean maintenance = false;
-        for (Director.NodeReport report : node.director().nodes()) {
+        for (Director.NodeReport report : director.nodes()) {
             if (report.peer().equals(self)) {
-                maintenance = report.maintenance()
-                        .filter(node.clock().instant()::isBefore)
-                        .isPresent();
+                maintenance =
+                        report.maintenance().filter(clock.instant()::isBefore).isPresent();
             } else if (report.alive() && report.status().containsKey(STATUS_LINE)) {
                 roles.put(report.peer(), report.status().get(STATUS_LINE));
             }
@@ -35,7 +43,7 @@ record MarketMembers(List<MarketMember> order, boolean selfInMaintenance) {
         roles.put(self, role);
         List<MarketMember> order = Rendezvous.order("market", roles.keySet()).stream()
                 .sorted(Comparator.comparing(peer -> !roles.get(peer).equals(BROKER)))
-                .flatMap(peer -> node.identity().member(PeerId.parse(peer)).stream())
+                .flatMap(peer -> identity.member(PeerId.parse(peer)).stream())
                 .filter(member -> !member.revoked()
                         && (member.isGuest() || member.access().compareTo(Access.STANDARD) >= 0))
                 .sorted(Comparator.comparing(Member::isGuest))
@@ -46,6 +54,11 @@ record MarketMembers(List<MarketMember> order, boolean selfInMaintenance) {
                         member.isGuest()))
                 .toList();
         return new MarketMembers(order, maintenance);
+    }
+
+    /// A member's name, or else the peer ID.
+    static String name(NetworkIdentity identity, PeerId peer) {
+        return identity.member(peer).map(Member::name).orElseGet(peer::toString);
     }
 
     List<MarketMember> others(PeerId self) {

@@ -3,6 +3,7 @@ package network.mycelium.mycorrhiza.provider.market;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.mycelium.identity.NetworkIdentity;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.market.BrokerView;
 import network.mycelium.mycorrhiza.core.market.MarketNode;
@@ -57,7 +61,10 @@ final class MarketQueries {
     /// @param missing the members whose logs could not be read completely, each with the reason
     record Coverage(long since, List<String> missing) {}
 
-    private final NodeServices services;
+    private final Host host;
+    private final Envelopes envelopes;
+    private final NetworkIdentity identity;
+    private final InstantSource clock;
     private final MarketDriver driver;
     private final Supplier<MarketMembers> members;
     private final RequestResponse<QueryWire.MarketQuery, QueryWire.MarketReply> rpc = new RequestResponse<>(
@@ -66,23 +73,31 @@ final class MarketQueries {
             new MessageCodec<>(64, QueryWire.MarketQuery::toByteArray, QUERIES::parse),
             new MessageCodec<>(MAX_REPLY_BYTES, QueryWire.MarketReply::toByteArray, REPLIES::parse));
 
-    MarketQueries(NodeServices services, MarketDriver driver, Supplier<MarketMembers> members) {
-        this.services = services;
+    MarketQueries(
+            Host host,
+            Envelopes envelopes,
+            NetworkIdentity identity,
+            InstantSource clock,
+            MarketDriver driver,
+            Supplier<MarketMembers> members) {
+        this.host = host;
+        this.envelopes = envelopes;
+        this.identity = identity;
+        this.clock = clock;
         this.driver = driver;
         this.members = members;
     }
 
     AutoCloseable serve() {
-        var server = rpc.server(
-                        (peer, query) -> query.hasView() || !services.identity().isGuest(peer)
-                                ? respond(query)
-                                : error("a guest may read only the offers and the queue"))
+        var server = rpc.server((peer, query) -> query.hasView() || !identity.isGuest(peer)
+                        ? respond(query)
+                        : error("a guest may read only the offers and the queue"))
                 .limitStreamsPerPeer(8)
                 .limitBuffers(MAX_REPLY_BYTES, reply -> Math.min(MAX_REPLY_BYTES, reply.getSerializedSize()))
                 .onOversizedResponse(bytes -> error("the response has " + bytes + " bytes, which is above the limit"));
-        return services.host().handle(PROTOCOL, stream -> {
-            if (!services.identity().isGuest(stream.peer())) {
-                services.identity().require(stream.peer(), Access.READ_ONLY);
+        return host.handle(PROTOCOL, stream -> {
+            if (!identity.isGuest(stream.peer())) {
+                identity.require(stream.peer(), Access.READ_ONLY);
             }
             server.handle(stream);
         });
@@ -117,9 +132,9 @@ final class MarketQueries {
     }
 
     private QueryWire.MarketReply page(QueryWire.MarketQuery query) {
-        long now = services.clock().millis();
+        long now = clock.millis();
         long since = now - age(query.getGrantsAge());
-        List<GrantLog.Row> rows = driver.history.heldBy(services.host().id(), since, query.getAfter(), PAGE);
+        List<GrantLog.Row> rows = driver.history.heldBy(host.id(), since, query.getAfter(), PAGE);
         var reply = QueryWire.MarketReply.newBuilder()
                 .setLogAge(age(now - driver.history.logStart()))
                 .setNext(rows.size() == PAGE ? rows.getLast().id() : 0);
@@ -157,9 +172,8 @@ final class MarketQueries {
     }
 
     private QueryWire.MarketReply ask(PeerId member, QueryWire.MarketQuery.Builder query) throws IOException {
-        QueryWire.MarketReply reply = member.equals(services.host().id())
-                ? respond(query.build())
-                : rpc.call(services.host(), member, query.build());
+        QueryWire.MarketReply reply =
+                member.equals(host.id()) ? respond(query.build()) : rpc.call(host, member, query.build());
         if (!reply.getError().isEmpty()) {
             throw new IOException(TerminalText.line(
                     reply.getError().substring(0, Math.min(300, reply.getError().length()))));
@@ -170,7 +184,7 @@ final class MarketQueries {
     /// A node that may only view the market has no broker of its own, and asks the first in order.
     Optional<PeerId> broker() {
         MarketMembers current = members.get();
-        return current.contains(services.host().id())
+        return current.contains(host.id())
                 ? driver.call(MarketNode::broker)
                 : current.order().stream()
                         .filter(member -> !member.guest())
@@ -187,7 +201,7 @@ final class MarketQueries {
         return fromBroker(
                 "the round",
                 QueryWire.MarketQuery.newBuilder().setRound(number),
-                bytes -> PublishedRound.parse(bytes, services.envelopes()));
+                bytes -> PublishedRound.parse(bytes, envelopes));
     }
 
     private <T> T fromBroker(String what, QueryWire.MarketQuery.Builder query, Function<byte[], T> parser)
@@ -198,7 +212,9 @@ final class MarketQueries {
             return parser.apply(ask(member, query).getDocument().toByteArray());
         } catch (IOException | IllegalArgumentException e) {
             throw new MarketException(
-                    "Cannot read %s from the broker %s: %s".formatted(what, services.name(member), e.getMessage()), e);
+                    "Cannot read %s from the broker %s: %s"
+                            .formatted(what, MarketMembers.name(identity, member), e.getMessage()),
+                    e);
         }
     }
 

@@ -61,7 +61,10 @@ public final class NodeMarket implements Market {
     private static final Duration IDLE_REFRESH = Duration.ofSeconds(30);
     private static final Duration REFRESH_SPACING = Duration.ofMillis(100);
 
-    final NodeServices services;
+    final Host host;
+    final NetworkIdentity identity;
+    private final Director director;
+    final InstantSource clock;
     final MarketDriver driver;
     final MarketQueries queries;
 
@@ -93,30 +96,44 @@ public final class NodeMarket implements Market {
             @Reference Database database,
             MarketConfig config) {
         this(
-                new NodeServices(
-                        host,
-                        envelopes,
-                        identity,
-                        presence,
-                        director,
-                        resources,
-                        stores,
-                        database,
-                        HostSensors.ofHost(),
-                        InstantSource.system()),
+                host,
+                envelopes,
+                identity,
+                presence,
+                director,
+                resources,
+                stores,
+                database,
+                HostSensors.ofHost(),
+                InstantSource.system(),
                 MarketSettings.of(config, ZoneId.systemDefault()));
     }
 
-    NodeMarket(NodeServices services, MarketSettings initial) {
-        this.services = services;
-        conditions = new OwnerConditions(services.sensors());
-        distrust = new ProviderDistrust(services.clock());
-        driver = new MarketDriver(services, () -> Optional.ofNullable(trust));
-        queries = new MarketQueries(services, driver, () -> members);
+    NodeMarket(
+            Host host,
+            Envelopes envelopes,
+            NetworkIdentity identity,
+            Presence presence,
+            Director director,
+            Resources resources,
+            Stores stores,
+            Database database,
+            HostSensors sensors,
+            InstantSource clock,
+            MarketSettings initial) {
+        this.host = host;
+        this.identity = identity;
+        this.director = director;
+        this.clock = clock;
+        conditions = new OwnerConditions(sensors);
+        distrust = new ProviderDistrust(clock);
+        driver = new MarketDriver(
+                host, envelopes, identity, resources, stores, database, clock, () -> Optional.ofNullable(trust));
+        queries = new MarketQueries(host, envelopes, identity, clock, driver, () -> members);
         configure(initial);
         driver.start();
         protocol = queries.serve();
-        watching = services.presence().listen(() -> watcher.wakeSpaced(REFRESH_SPACING));
+        watching = presence.listen(() -> watcher.wakeSpaced(REFRESH_SPACING));
         watcher.start();
     }
 
@@ -169,11 +186,11 @@ public final class NodeMarket implements Market {
     }
 
     private synchronized Duration refresh() {
-        MarketMembers current = MarketMembers.read(services, role(), settings.groupByInviter());
+        MarketMembers current = MarketMembers.read(host, identity, director, clock, role(), settings.groupByInviter());
         if (!current.order().equals(members.order())) {
-            PeerId self = services.host().id();
+            PeerId self = host.id();
             List<MarketMember> order =
-                    current.contains(self) ? current.order() : List.of(MarketMember.of(self, services.name(self)));
+                    current.contains(self) ? current.order() : List.of(MarketMember.of(self, name(self)));
             driver.change(node -> node.setMembers(order));
         }
         members = current;
@@ -237,7 +254,7 @@ public final class NodeMarket implements Market {
     }
 
     private void requireAccess() throws MarketException {
-        if (!members.contains(services.host().id())) {
+        if (!members.contains(host.id())) {
             throw new MarketException(
                     "This node may only view the market: sharing and requesting require standard access, or a guest's.");
         }
@@ -306,11 +323,11 @@ public final class NodeMarket implements Market {
 
     RequestStatus request(ResourceRequest request, Optional<Job> job) throws MarketException {
         requireAccess();
-        request.checkDeadline(services.clock().instant());
+        request.checkDeadline(clock.instant());
         Trust scores = trust;
         ResourceRequest guarded = scores == null
                 ? request
-                : distrust.apply(request, scores, members.others(services.host().id()), settings.minTrust());
+                : distrust.apply(request, scores, members.others(host.id()), settings.minTrust());
         return driver.call(node -> node.request(guarded, job));
     }
 
@@ -396,5 +413,9 @@ public final class NodeMarket implements Market {
             watcher.close();
             watcher.join();
         }
+    }
+
+    String name(PeerId peer) {
+        return MarketMembers.name(identity, peer);
     }
 }

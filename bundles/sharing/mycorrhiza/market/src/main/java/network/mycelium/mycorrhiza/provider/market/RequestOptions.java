@@ -38,7 +38,7 @@ final class RequestOptions {
         try {
             return text.contains(":")
                     ? Instant.parse(text)
-                    : market.services.clock().instant().plus(Durations.parse(text, ChronoUnit.SECONDS));
+                    : market.clock.instant().plus(Durations.parse(text, ChronoUnit.SECONDS));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw new UsageException(
                     "Invalid --deadline \"%s\": expected a delay such as 30m, or a time such as 2030-01-31T18:00:00Z."

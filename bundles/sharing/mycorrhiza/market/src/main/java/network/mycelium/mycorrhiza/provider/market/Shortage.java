@@ -41,11 +41,11 @@ final class Shortage {
         if (candidates.isEmpty()) {
             throw unknownKind(kind.orElseThrow(), offers);
         }
-        Instant now = market.services.clock().instant();
-        var waiting = WaitingRequest.of(id, market.services.host().id(), status.request(), now);
+        Instant now = market.clock.instant();
+        var waiting = WaitingRequest.of(id, market.host.id(), status.request(), now);
         return Optional.of(Explanation.of(waiting, candidates, now))
                 .filter(Explanation::impossible)
-                .map(why -> why.text(market.services::name));
+                .map(why -> why.text(market::name));
     }
 
     private static MarketException unknownKind(String kind, List<OfferStatus> offers) {

@@ -211,10 +211,9 @@ class NodeMarketTest {
         assertThat(markets.add("guest", Access.RESTRICTED).run("offers").err()).contains("Cannot read the market");
         var codec = new MessageCodec<byte[]>(100, bytes -> bytes, bytes -> bytes);
         var rpc = new RequestResponse<>(MarketTransport.PROTOCOL, TestMarkets.SOON, codec, codec);
-        Host member = markets.add("elm").services.host();
+        Host member = markets.add("elm").host;
         assertThat(rpc.call(member, oak.id, new byte[0])).isEmpty();
-        assertThatThrownBy(() -> rpc.call(reader.services.host(), oak.id, new byte[0]))
-                .isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> rpc.call(reader.host, oak.id, new byte[0])).isInstanceOf(IOException.class);
         assertThatThrownBy(() -> rpc.call(member, oak.id, new byte[] {9, 1})).isInstanceOf(IOException.class);
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import network.mycelium.component.Director;
 import network.mycelium.identity.Member;
@@ -22,6 +23,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Presence;
 import network.mycelium.identity.provider.Keys;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.provider.market.host.HostSensors;
 import network.mycelium.node.Fakes;
@@ -32,6 +34,8 @@ import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources;
 import network.mycelium.simulation.host.MemoryNetwork;
+import network.mycelium.storage.Database;
+import network.mycelium.storage.Stores;
 import network.mycelium.storage.provider.JdbiDatabase;
 import org.h2.jdbcx.JdbcDataSource;
 
@@ -80,7 +84,8 @@ final class TestMarkets implements AutoCloseable {
     final class Node {
         final PeerId id;
         volatile Member member;
-        final NodeServices services;
+        final Host host;
+        private final Function<MarketSettings, NodeMarket> starter;
         final List<Map<Resource, Long>> reserved = new CopyOnWriteArrayList<>();
         volatile NodeMarket market;
         volatile String networkId = "a".repeat(64);
@@ -102,8 +107,11 @@ final class TestMarkets implements AutoCloseable {
                     List.of());
             var source = new JdbcDataSource();
             source.setURL("jdbc:h2:mem:" + directory.getFileName() + name + ";DB_CLOSE_DELAY=-1");
-            services = new NodeServices(
-                    network.host(id),
+            host = network.host(id);
+            Stores stores = new MemoryStores().stores;
+            Database database = JdbiDatabase.over(source, "h2");
+            starter = initial -> new NodeMarket(
+                    host,
                     envelopes,
                     Fakes.of(
                             NetworkIdentity.class,
@@ -127,10 +135,11 @@ final class TestMarkets implements AutoCloseable {
                     Fakes.of(
                             Resources.class,
                             Map.of("usage", _ -> usage(), "reserve", a -> reserve((Map<?, ?>) a.getLast()))),
-                    new MemoryStores().stores,
-                    JdbiDatabase.over(source, "h2"),
+                    stores,
+                    database,
                     new HostSensors(directory.resolve(name), List::of),
-                    InstantSource.system());
+                    InstantSource.system(),
+                    initial);
         }
 
         private Director.NodeReport report() {
@@ -189,7 +198,7 @@ final class TestMarkets implements AutoCloseable {
         }
 
         void start() {
-            market = new NodeMarket(services, settings);
+            market = starter.apply(settings);
             refresh();
         }
 
