@@ -197,7 +197,10 @@ public final class RunnerDirectory {
                 .collect(Collectors.toMap(Candidate::peer, Candidate::shared));
         Map<Resource, Resources.Usage> usage = resources.usage();
         var own = new Capacity(
-                ResourceAmounts.from(resource -> usage.get(resource).total()), Optional.of(Architectures.here()));
+                new ResourceAmounts(
+                        usage.get(Resource.PROCESSORS).total(),
+                        usage.get(Resource.MEMORY).total()),
+                Optional.of(Architectures.here()));
         shared.keySet().stream()
                 .filter(peer -> !peer.equals(members.self()) && members.isGuest(peer))
                 .forEach(guests::add);
