@@ -68,6 +68,7 @@
     <module>distributed-ram/api</module>
     <module>distributed-ram/core</module>
     <module>distributed-ram/provider</module>
+    <module>repository-index/blob</module>
     <module>vm-manager/api</module>
     <module>vm-manager/core</module>
     <module>vm-manager/runtime</module>

@@ -99,6 +99,7 @@ class ArchitectureIT {
                                 || CORE.test(to)
                                 || TOOLS.test(to)
                                 || to.equals("network.mycelium.wire")
+                                || to.equals("network.mycelium.repository.blob")
                                 || (from.equals(SIMULATOR)
                                         && Layers.capability(to).equals(SIMULATION))
                         ? null

@@ -110,6 +110,7 @@ class CertificateRightsIT {
                 return !response.isEmpty() && !response.contains("read-only access");
             }),
             entry("/mycelium/images/1 download images", tell()),
+            entry("/mycelium/image-blobs/1 download images in chunks", tell()),
             entry("/mycelium/volume/1 write to a copy of a replicated volume", ask(new byte[0])),
             entry("/mycelium/container/1 read a container's log", ask(container("[]"), "access, and")),
             entry(

@@ -59,6 +59,12 @@ class ImageCopiesIT {
                     .untilAsserted(() -> assertThat(rows(member, "container", "services", "tool"))
                             .anyMatch(replica -> !replica.getString("node").equals("founder")
                                     && replica.getString("serving").equals("yes")));
+            // The copies came over the blob protocol, and not the way of earlier releases.
+            for (NodeProcess survivor : network.nodes.subList(1, 3)) {
+                assertThat(survivor.home.resolve("log/node.0.log"))
+                        .content()
+                        .doesNotContain("is streamed from one member");
+            }
         }
     }
 

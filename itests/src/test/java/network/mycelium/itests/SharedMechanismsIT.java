@@ -65,6 +65,13 @@ class SharedMechanismsIT {
                 .allMatch(file -> file.contains("/compat/"));
     }
 
+    /// Bitswap is IPFS's own protocol. `ImageRequest` has an offset for earlier releases.
+    @Test
+    void one_protocol_downloads_files_by_digest_from_members() throws IOException {
+        assertThat(filesWith("record \\w*Request\\([^)]*\\b(sha256|digest|blob)\\b[^)]*\\boffset\\b"))
+                .containsExactly("BlobProtocol", "ImageRequest");
+    }
+
     @Test
     void one_class_reads_protobuf_by_hand() throws IOException {
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");

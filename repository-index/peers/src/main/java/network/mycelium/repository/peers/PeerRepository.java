@@ -33,10 +33,10 @@ import network.mycelium.repository.NetworkRepository;
 import network.mycelium.repository.RepositoryException;
 import network.mycelium.repository.RepositoryException.Kind;
 import network.mycelium.repository.RepositoryIndex;
-import network.mycelium.repository.peers.blob.BlobFetcher;
-import network.mycelium.repository.peers.blob.BlobProtocol;
-import network.mycelium.repository.peers.blob.BlobServer;
-import network.mycelium.repository.peers.blob.NearbyChunks;
+import network.mycelium.repository.blob.BlobFetcher;
+import network.mycelium.repository.blob.BlobProtocol;
+import network.mycelium.repository.blob.BlobServer;
+import network.mycelium.repository.blob.Transfer;
 import network.mycelium.support.loop.ControlLoop;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
@@ -147,11 +147,12 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         this.statements = statements;
         this.indexes = indexes;
         this.store = store;
-        this.fetcher = new BlobFetcher(host, presence, home.resolve("cache/partial"));
+        this.fetcher = new BlobFetcher(BlobProtocol.BUNDLES, host, presence, home.resolve("cache/partial"));
     }
 
     void start() {
-        offers.add(host.handle(BlobProtocol.ID, new BlobServer(this::open, fetcher::underWay)));
+        offers.add(host.handle(
+                BlobProtocol.BUNDLES.id(), new BlobServer(BlobProtocol.BUNDLES, this::open, fetcher::underWay)));
         offers.add(statements.listen(statement -> {
             if (statement.kind().equals(ApprovedIndex.KIND)) {
                 loop.wake();
@@ -227,7 +228,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
         if (is(file, sha256)) {
             return;
         }
-        try (InputStream in = fetcher.fetch(sha256, size, List.of(), NearbyChunks.NONE)) {
+        try (InputStream in = fetcher.fetch(sha256, size, List.of(), Transfer.Nearby.NONE)) {
             AtomicFiles.write(file, in::transferTo);
         }
     }

@@ -21,6 +21,7 @@ import network.mycelium.containers.core.address.ServiceAddresses;
 import network.mycelium.containers.images.ImageSettings;
 import network.mycelium.containers.images.Images;
 import network.mycelium.containers.images.Unpacked;
+import network.mycelium.containers.images.members.ImageBlobs;
 import network.mycelium.containers.images.members.MemberImages;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.trust.ImagePolicy;
@@ -42,6 +43,7 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.backup.BackupPart;
 import network.mycelium.node.command.Access;
+import network.mycelium.repository.blob.BlobFetcher;
 import network.mycelium.support.process.RestartRequest;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.ComponentContext;
@@ -68,6 +70,7 @@ public final class Engine {
     private final String node;
     private final Logins logins;
     private final NetworkIdentity identity;
+    private final BlobFetcher blobs;
     private final MemberImages members;
     private final Images images;
     private final Tenants tenants;
@@ -101,9 +104,11 @@ public final class Engine {
         this.logins =
                 new Logins(Path.of(context.getProperty("mycelium.home")).resolve("config/container-logins"), sealed);
         this.identity = identity;
+        this.blobs = new BlobFetcher(ImageBlobs.PROTOCOL, host, presence, home.resolve("image-ranges"));
         this.members = new MemberImages(
                 () -> OtherMember.all(host, identity, presence),
-                () -> OtherMember.unreachableOperators(host, identity, presence));
+                () -> OtherMember.unreachableOperators(host, identity, presence),
+                Optional.of(blobs));
         this.images = new Images(
                 ImageSettings.usual(home.resolve("images"), bytes(config))
                         .with(registries.settings(logins))
@@ -354,6 +359,7 @@ public final class Engine {
     @Deactivate
     public void deactivate() throws InterruptedException {
         runtimeProbe.close();
+        blobs.close();
         Thread.ofVirtual().name("containers-close").start(this::close).join();
     }
 

@@ -1,5 +1,6 @@
 package network.mycelium.containers.images.fetch;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -9,9 +10,11 @@ import network.mycelium.containers.images.document.DocumentReader;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
+import network.mycelium.containers.images.model.ImageSource.Download;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Incoming;
+import network.mycelium.repository.blob.BlobSink;
 
 /// Downloads missing blobs into the store from any source. It resumes a partial download, also after a crash and from
 /// another source. Thread-safe.
@@ -126,6 +129,67 @@ public final class Fetcher {
     }
 
     private boolean fetch(Reference reference, Descriptor blob, Origin origin) throws IOException {
+        Download download;
+        try (var sink = new StoreSink(blob)) {
+            download = origin.download(blob, sink);
+        }
+        return download == Download.INCOMPLETE ? stream(reference, blob, origin) : download == Download.STORED;
+    }
+
+    /// Opens the partial blob at first use, because that reads all of it.
+    private final class StoreSink implements BlobSink, Closeable {
+        private final Descriptor blob;
+        private Incoming incoming;
+
+        StoreSink(Descriptor blob) {
+            this.blob = blob;
+        }
+
+        private Incoming incoming() throws IOException {
+            if (incoming == null) {
+                incoming = store.resume(blob.digest());
+                if (incoming.size() > blob.size()) {
+                    incoming.restart();
+                }
+            }
+            return incoming;
+        }
+
+        @Override
+        public long size() throws IOException {
+            return incoming().size();
+        }
+
+        @Override
+        public void append(InputStream bytes) throws IOException {
+            IOException broken = add(bytes, incoming(), blob.size());
+            if (broken != null) {
+                throw broken;
+            }
+        }
+
+        @Override
+        public boolean commit() throws IOException {
+            boolean matches = store.keep(incoming(), blob.digest());
+            close();
+            return matches;
+        }
+
+        @Override
+        public void discard() throws IOException {
+            incoming().restart();
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (incoming != null) {
+                incoming.close();
+                incoming = null;
+            }
+        }
+    }
+
+    private boolean stream(Reference reference, Descriptor blob, Origin origin) throws IOException {
         for (int failures = 0; ; ) {
             try (Incoming incoming = store.resume(blob.digest())) {
                 long before = incoming.size();

@@ -9,6 +9,7 @@ import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.Referrers;
+import network.mycelium.repository.blob.BlobSink;
 
 /// Members of the network as an origin. Tags come from operators alone.
 public record Members(ImageSource source) implements Origin {
@@ -24,6 +25,11 @@ public record Members(ImageSource source) implements Origin {
         List<OperatorTag> known = source.ofOperators(tag);
         return TagResolver.imported(tag, known)
                 .or(() -> known.stream().map(OperatorTag::image).findFirst());
+    }
+
+    @Override
+    public ImageSource.Download download(Descriptor blob, BlobSink sink) throws IOException {
+        return source.download(blob, sink);
     }
 
     @Override

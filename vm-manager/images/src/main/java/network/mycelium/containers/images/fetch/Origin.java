@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
 import network.mycelium.containers.images.model.Descriptor;
+import network.mycelium.containers.images.model.ImageSource.Download;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.repository.blob.BlobSink;
 
 /// Where images come from. Threading: many calls at once.
 public interface Origin {
@@ -15,6 +17,11 @@ public interface Origin {
 
     /// @return empty if it does not know the name
     Optional<Found> find(Reference reference) throws IOException;
+
+    /// Completes a blob in the sink, if this origin has a faster way than [#open].
+    default Download download(Descriptor blob, BlobSink sink) throws IOException {
+        return Download.INCOMPLETE;
+    }
 
     /// A blob from a byte on.
     ///

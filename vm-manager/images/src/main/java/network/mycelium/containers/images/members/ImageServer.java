@@ -10,20 +10,19 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import network.mycelium.containers.images.compat.LegacyBlobStream;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Named;
 import network.mycelium.wire.Delimited;
 
-/// Gives other members what is here. Threading: a thread for each stream.
+/// Resolves image names for other members, and reports which blobs this node has. Threading: a thread for each stream.
 public final class ImageServer {
     /// Blobs given at once; who asks for more waits, and is told then to ask somebody else.
     private static final int AT_ONCE = 16;
 
     private static final Duration WAIT = Duration.ofSeconds(5);
-
-    private static final int BUFFER = 1 << 16;
 
     private final ImageStore store;
     private final Semaphore places = new Semaphore(AT_ONCE, true);
@@ -81,14 +80,8 @@ public final class ImageServer {
             send(out, ImageAnswer.NOTHING);
             return;
         }
-        try (InputStream blob = Files.newInputStream(file.get())) {
-            blob.skipNBytes(request.offset());
-            send(out, new ImageAnswer(size + 1, Optional.empty(), "", false, false));
-            byte[] buffer = new byte[BUFFER];
-            for (int n; (n = blob.read(buffer)) > 0; ) {
-                out.write(buffer, 0, n);
-            }
-        }
+        send(out, new ImageAnswer(size + 1, Optional.empty(), "", false, false));
+        LegacyBlobStream.send(file.get(), request.offset(), out);
     }
 
     private ImageAnswer find(String name) throws IOException {

@@ -1,6 +1,5 @@
 package network.mycelium.containers.images.members;
 
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -8,15 +7,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import network.mycelium.containers.images.compat.LegacyBlobStream;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.OperatorTag;
 import network.mycelium.containers.images.model.Reference;
+import network.mycelium.repository.blob.BlobFetcher;
+import network.mycelium.repository.blob.BlobSink;
+import network.mycelium.repository.blob.BlobUnavailableException;
 import network.mycelium.wire.Delimited;
 
-/// Asks members for images, one after the other; who had the last one is asked first. Threading: any.
+/// Asks members for images, one after the other, starting with the one that had the last. A blob that one of them has
+/// is downloaded from all that have it. Thread-safe.
 public final class MemberImages implements ImageSource {
     private static final System.Logger LOG = System.getLogger(MemberImages.class.getName());
     /// Tried for one blob or name, and those of them who answer.
@@ -28,6 +32,7 @@ public final class MemberImages implements ImageSource {
 
     private final Supplier<? extends List<? extends Member>> members;
     private final Supplier<List<String>> unreachable;
+    private final Optional<BlobFetcher> blobs;
     private volatile Member last;
 
     /// @param members supplies the members that may have images, nearest first, for each request. They are
@@ -38,6 +43,15 @@ public final class MemberImages implements ImageSource {
 
     /// @param unreachable names of the operators that are not among the members now
     public MemberImages(Supplier<? extends List<? extends Member>> members, Supplier<List<String>> unreachable) {
+        this(members, unreachable, Optional.empty());
+    }
+
+    /// @param blobs for [ImageBlobs#PROTOCOL]; without it, a blob is streamed from one member
+    public MemberImages(
+            Supplier<? extends List<? extends Member>> members,
+            Supplier<List<String>> unreachable,
+            Optional<BlobFetcher> blobs) {
+        this.blobs = blobs;
         this.members = members;
         this.unreachable = unreachable;
     }
@@ -80,23 +94,45 @@ public final class MemberImages implements ImageSource {
 
     /// Whether some member has a blob. None of its bytes are sent.
     public boolean has(Descriptor blob) {
-        var request = new ImageRequest("", Optional.of(blob.digest()), blob.size());
         try {
-            return ask(request, (link, answer) -> {
-                        link.close();
-                        return true;
-                    })
-                    .isPresent();
+            return exists(blob);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "No member reported whether it has {0}", blob.digest(), e);
             return false;
         }
     }
 
+    private boolean exists(Descriptor blob) throws IOException {
+        var request = new ImageRequest("", Optional.of(blob.digest()), blob.size());
+        return ask(request, (link, answer) -> {
+                    link.close();
+                    return true;
+                })
+                .isPresent();
+    }
+
+    @Override
+    public Download download(Descriptor blob, BlobSink sink) throws IOException {
+        if (blobs.isEmpty()) {
+            return Download.INCOMPLETE;
+        }
+        // Members of all releases answer this, and at once. A download would wait for them to get the blob.
+        if (sink.size() < blob.size() && !exists(blob)) {
+            return Download.ABSENT;
+        }
+        try {
+            blobs.get().fetch(blob.digest().hex(), blob.size(), sink);
+            return Download.STORED;
+        } catch (BlobUnavailableException e) {
+            LOG.log(System.Logger.Level.INFO, "{0} is streamed from one member: {1}", blob.digest(), e.getMessage());
+            return Download.INCOMPLETE;
+        }
+    }
+
     @Override
     public Optional<InputStream> open(Digest digest, long offset) throws IOException {
         var request = new ImageRequest("", Optional.of(digest), offset);
-        return ask(request, (link, answer) -> new Content(link, answer.sizePlusOne() - 1 - offset));
+        return ask(request, (link, answer) -> new LegacyBlobStream(link.in(), link, answer.sizePlusOne() - 1 - offset));
     }
 
     /// What is made of an answer; it closes the stream sooner or later.
@@ -186,36 +222,6 @@ public final class MemberImages implements ImageSource {
             if (!used) {
                 link.close();
             }
-        }
-    }
-
-    /// A blob's bytes; the stream is closed with them.
-    private static final class Content extends FilterInputStream {
-        private final Member.Link link;
-        private long left;
-
-        private Content(Member.Link link, long left) {
-            super(link.in());
-            this.link = link;
-            this.left = left;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] buffer, int offset, int length) throws IOException {
-            int n = left <= 0 ? -1 : in.read(buffer, offset, (int) Math.min(length, left));
-            left -= Math.max(0, n);
-            return n;
-        }
-
-        @Override
-        public void close() throws IOException {
-            link.close();
         }
     }
 }

@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -53,7 +53,13 @@ public final class Transfer implements AutoCloseable {
     /// How many bytes a source has sent, and when the last ones.
     private record Flow(long bytes, long at) {}
 
+    /// The part of a file that a transfer without chunk digests covers.
+    record Range(long start, int length, long fileSize) {}
+
     private final List<Chunk> chunks;
+    /// Null if the chunks have digests, and are the whole file.
+    private final Range range;
+
     private final int[] offsets;
     private final Path partial;
     private final FileChannel kept;
@@ -73,7 +79,23 @@ public final class Transfer implements AutoCloseable {
     /// @param partial where it is kept as it comes
     /// @param hurry after how long a chunk is asked of somebody else as well
     Transfer(List<Chunk> chunks, Path partial, Duration hurry) throws IOException {
+        this(chunks, null, partial, hurry);
+    }
+
+    /// Its chunks cannot be verified, so it takes the first copy of each, and keeps nothing for a retry.
+    Transfer(Range range, Path partial, Duration hurry) throws IOException {
+        this(cut(range.length), range, partial, hurry);
+    }
+
+    private static List<Chunk> cut(int length) {
+        return IntStream.iterate(0, at -> at < length, at -> at + BlobProtocol.MAX_LENGTH)
+                .mapToObj(at -> new Chunk("", Math.min(BlobProtocol.MAX_LENGTH, length - at)))
+                .toList();
+    }
+
+    private Transfer(List<Chunk> chunks, Range range, Path partial, Duration hurry) throws IOException {
         this.chunks = chunks;
+        this.range = range;
         this.partial = partial;
         this.hurryNanos = hurry.toNanos();
         this.copies = new int[chunks.size()];
@@ -109,8 +131,18 @@ public final class Transfer implements AutoCloseable {
         return chunks.size();
     }
 
-    int offset(int index) {
-        return offsets[index];
+    long fileSize() {
+        return range == null ? size() : range.fileSize;
+    }
+
+    /// Where a chunk starts in the file.
+    long position(int index) {
+        return offsets[index] + (range == null ? 0 : range.start);
+    }
+
+    /// What all members call a chunk; -1 if they may have cut the file differently.
+    int number(int index) {
+        return range == null ? index : -1;
     }
 
     int length(int index) {
@@ -118,7 +150,9 @@ public final class Transfer implements AutoCloseable {
     }
 
     /// Where chunks can be had without asking anybody.
-    interface Nearby {
+    public interface Nearby {
+        Nearby NONE = _ -> null;
+
         /// @return null if it is not there
         byte[] find(Chunk chunk) throws IOException;
     }
@@ -256,19 +290,16 @@ public final class Transfer implements AutoCloseable {
     }
 
     /// @return whether it is what it should be; if not, it is wanted again
-    boolean arrived(int index, IncomingChunk chunk) throws IOException {
-        boolean right =
-                chunk.left() == 0 && chunk.sha256().equals(chunks.get(index).sha256());
-        if (right) {
-            chunk.copyTo(kept, offset(index));
+    synchronized boolean arrived(int index, IncomingChunk chunk) throws IOException {
+        boolean right = chunk.left() == 0
+                && (range != null || chunk.sha256().equals(chunks.get(index).sha256()));
+        // A late copy must not replace what is being read.
+        if (right && !here.get(index)) {
+            chunk.copyTo(kept, offsets[index]);
+            here.set(index);
+            asked.remove(index);
         }
-        synchronized (this) {
-            if (right) {
-                here.set(index);
-                asked.remove(index);
-            }
-            notifyAll();
-        }
+        notifyAll();
         return right;
     }
 
@@ -331,7 +362,7 @@ public final class Transfer implements AutoCloseable {
     @Override
     public synchronized void close() throws IOException {
         kept.close();
-        if (isWhole() || here.isEmpty()) {
+        if (isWhole() || here.isEmpty() || range != null) {
             Files.deleteIfExists(partial);
         }
     }

@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -13,8 +13,8 @@ import java.util.function.Function;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
-import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
-import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.repository.blob.BlobProtocol.Answer;
+import network.mycelium.repository.blob.BlobProtocol.Request;
 import network.mycelium.wire.TimedInput;
 
 /// Gives members what this node has, and what it has so far of what it fetches itself: piece by piece from the disk, to
@@ -38,6 +38,7 @@ public final class BlobServer implements ProtocolHandler {
         Optional<SeekableByteChannel> open(String sha256) throws IOException;
     }
 
+    private final BlobProtocol protocol;
     private final Shelf shelf;
     private final Function<String, Optional<Transfer>> underWay;
     private final UploadSlots slots = new UploadSlots(MAX_GIVEN, MAX_GIVEN_TO_ONE, LIMIT);
@@ -51,7 +52,8 @@ public final class BlobServer implements ProtocolHandler {
         }
     };
 
-    public BlobServer(Shelf shelf, Function<String, Optional<Transfer>> underWay) {
+    public BlobServer(BlobProtocol protocol, Shelf shelf, Function<String, Optional<Transfer>> underWay) {
+        this.protocol = protocol;
         this.shelf = shelf;
         this.underWay = underWay;
     }
@@ -59,7 +61,7 @@ public final class BlobServer implements ProtocolHandler {
     @Override
     public void handle(Stream stream) throws IOException {
         var in = new TimedInput(stream, SILENCE, BlobProtocol.PATIENCE);
-        for (Request request; (request = BlobProtocol.readRequest(in)) != null; in.endMessage()) {
+        for (Request request; (request = protocol.readRequest(in)) != null; in.endMessage()) {
             Request asked = request;
             Optional<Transfer> coming = underWay.apply(request.sha256());
             if (coming.isPresent() && request.length() == 0 && request.known() >= 0) {

@@ -1,5 +1,6 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
+import static network.mycelium.repository.blob.BlobProtocol.BUNDLES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -22,8 +23,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.repository.BundleRef.Chunk;
-import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
-import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.repository.blob.BlobProtocol.Answer;
+import network.mycelium.repository.blob.BlobProtocol.Request;
 import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
@@ -76,7 +77,7 @@ class BlobServerTest {
 
     private Stream ask(MemoryHost asker, Request request) throws IOException {
         asker.connect(server.id(), List.<Multiaddr>of());
-        Stream stream = asker.open(server.id(), BlobProtocol.ID);
+        Stream stream = asker.open(server.id(), BUNDLES.id());
         stream.timeout(Duration.ofSeconds(10));
         BlobProtocol.write(stream, request);
         return stream;
@@ -84,9 +85,11 @@ class BlobServerTest {
 
     private void serve() {
         server.handle(
-                BlobProtocol.ID,
+                BUNDLES.id(),
                 new BlobServer(
-                        asked -> Optional.of(Files.newByteChannel(temp.resolve("served"))), a -> Optional.empty()));
+                        BUNDLES,
+                        asked -> Optional.of(Files.newByteChannel(temp.resolve("served"))),
+                        a -> Optional.empty()));
     }
 
     @Test
@@ -99,7 +102,7 @@ class BlobServerTest {
             int offset = random.nextInt(SIZE + 1000);
             int length = random.nextInt(1, BlobProtocol.MAX_LENGTH);
             try (Stream stream = ask(asker, new Request(sha256, offset, length, -1, 0))) {
-                Answer answer = BlobProtocol.readAnswer(stream.input());
+                Answer answer = BUNDLES.readAnswer(stream.input());
                 assertThat(answer.size()).isEqualTo(SIZE);
                 stream.closeWrite();
                 int there = Math.max(0, Math.min(length, SIZE - offset));
@@ -129,7 +132,7 @@ class BlobServerTest {
 
     /// Opens files that give nothing until they may.
     private void serveSlowly() {
-        server.handle(BlobProtocol.ID, new BlobServer(this::slow, a -> Optional.empty()));
+        server.handle(BUNDLES.id(), new BlobServer(BUNDLES, this::slow, a -> Optional.empty()));
     }
 
     private Optional<SeekableByteChannel> slow(String asked) throws IOException {
@@ -160,7 +163,7 @@ class BlobServerTest {
 
         mayGive.countDown();
         for (Stream stream : streams) {
-            assertThat(BlobProtocol.readAnswer(stream.input()).size()).isEqualTo(SIZE);
+            assertThat(BUNDLES.readAnswer(stream.input()).size()).isEqualTo(SIZE);
             assertThat(stream.input().readNBytes(1000)).hasSize(1000);
             stream.close();
         }
@@ -208,7 +211,7 @@ class BlobServerTest {
         for (int i = 0; i < 300; i++) {
             byte[] rubbish = new byte[random.nextInt(1, 80)];
             random.nextBytes(rubbish);
-            try (Stream stream = asker.open(server.id(), BlobProtocol.ID)) {
+            try (Stream stream = asker.open(server.id(), BUNDLES.id())) {
                 stream.timeout(Duration.ofSeconds(5));
                 stream.write(rubbish, 0, rubbish.length);
                 stream.closeWrite();
@@ -218,7 +221,7 @@ class BlobServerTest {
             }
         }
         try (Stream stream = ask(asker, new Request(sha256, 0, 10, -1, 0))) {
-            assertThat(BlobProtocol.readAnswer(stream.input()).size()).isEqualTo(SIZE);
+            assertThat(BUNDLES.readAnswer(stream.input()).size()).isEqualTo(SIZE);
         }
     }
 }

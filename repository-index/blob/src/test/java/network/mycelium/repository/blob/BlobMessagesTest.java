@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
-import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
-import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.repository.blob.BlobProtocol.Answer;
+import network.mycelium.repository.blob.BlobProtocol.Request;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
@@ -45,7 +45,7 @@ class BlobMessagesTest {
                 SCHEMA.message("BlobRequest"),
                 messages,
                 random,
-                message -> BlobProtocol.request(new ProtoReader(message)),
+                message -> BlobProtocol.BUNDLES.request(new ProtoReader(message)),
                 Request::toBytes);
         Comparisons.check(
                 SCHEMA.message("BlobAnswer"),
@@ -53,7 +53,7 @@ class BlobMessagesTest {
                 random,
                 message -> {
                     checkShortest(message);
-                    return trimmed(BlobProtocol.answer(new ProtoReader(message)));
+                    return trimmed(BlobProtocol.BUNDLES.answer(new ProtoReader(message)));
                 },
                 Answer::toBytes);
     }

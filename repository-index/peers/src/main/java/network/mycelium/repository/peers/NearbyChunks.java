@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.peers;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -10,17 +10,16 @@ import network.mycelium.repository.BundleRef;
 import network.mycelium.repository.BundleRef.Chunk;
 import network.mycelium.repository.BundleStore;
 import network.mycelium.repository.RepositoryIndex;
+import network.mycelium.repository.blob.Transfer;
 
 /// What a bundle has in common with other versions of it that this node holds, so that only the difference travels.
-public final class NearbyChunks implements Transfer.Nearby {
-    public static final Transfer.Nearby NONE = chunk -> null;
-
+final class NearbyChunks implements Transfer.Nearby {
     private record Place(String bundle, long offset) {}
 
     private final BundleStore store;
     private final Map<Chunk, Place> places = new HashMap<>();
 
-    public NearbyChunks(BundleRef wanted, RepositoryIndex indexes, BundleStore store) {
+    NearbyChunks(BundleRef wanted, RepositoryIndex indexes, BundleStore store) {
         this.store = store;
         for (BundleRef other : indexes.search(wanted.symbolicName())) {
             boolean related = other.symbolicName().equals(wanted.symbolicName())

@@ -1,5 +1,6 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
+import static network.mycelium.repository.blob.BlobProtocol.BUNDLES;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -28,7 +29,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.repository.BundleRef.Chunk;
-import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.repository.blob.BlobProtocol.Request;
 import network.mycelium.simulation.host.MemoryHost;
 import network.mycelium.simulation.host.MemoryNetwork;
 import network.mycelium.simulation.host.MemoryNetwork.Conditions;
@@ -109,7 +110,7 @@ class BlobFetcherTest {
     /// A member that the asker is connected to.
     private MemoryHost member(ProtocolHandler handler) throws IOException {
         MemoryHost host = host();
-        host.handle(BlobProtocol.ID, handler);
+        host.handle(BUNDLES.id(), handler);
         asker.connect(host.id(), List.<Multiaddr>of());
         return host;
     }
@@ -130,15 +131,15 @@ class BlobFetcherTest {
     }
 
     private static BlobServer server(BlobServer.Shelf shelf) {
-        return new BlobServer(shelf, asked -> Optional.empty());
+        return new BlobServer(BUNDLES, shelf, asked -> Optional.empty());
     }
 
     private byte[] fetch() throws IOException {
-        return fetch(new BlobFetcher(asker, presence, temp.resolve("partial")));
+        return fetch(new BlobFetcher(BUNDLES, asker, presence, temp.resolve("partial")));
     }
 
     private byte[] fetch(BlobFetcher fetcher) throws IOException {
-        return fetch(fetcher, NearbyChunks.NONE);
+        return fetch(fetcher, Transfer.Nearby.NONE);
     }
 
     private byte[] fetch(BlobFetcher fetcher, Transfer.Nearby nearby) throws IOException {
@@ -188,7 +189,7 @@ class BlobFetcherTest {
             wrong[at] ^= 1;
         }
         MemoryHost liar = member(serving(wrong));
-        var fetcher = new BlobFetcher(asker, presence, temp.resolve("partial"));
+        var fetcher = new BlobFetcher(BUNDLES, asker, presence, temp.resolve("partial"));
         assertThatThrownBy(() -> fetch(fetcher)).hasMessageContaining("wrong chunk");
         long told = asker.connection(liar.id()).orElseThrow().bytesIn();
 
@@ -202,7 +203,7 @@ class BlobFetcherTest {
     void members_that_are_not_connected_are_asked_when_nobody_else_has_it() throws Exception {
         member(server(asked -> Optional.empty()));
         MemoryHost far = host();
-        far.handle(BlobProtocol.ID, serving(file));
+        far.handle(BUNDLES.id(), serving(file));
         present.add(new Presence.Present(far.id(), far.addresses(), Duration.ZERO, new byte[0]));
 
         assertThat(fetch()).isEqualTo(file);
@@ -222,7 +223,7 @@ class BlobFetcherTest {
     @Test
     void who_stalls_holds_nobody_up_for_long() throws Exception {
         member(stream -> {
-            BlobProtocol.readRequest(stream.input());
+            BUNDLES.readRequest(stream.input());
             BlobProtocol.write(stream, new BlobProtocol.Answer(file.length, Optional.empty(), new BitSet()));
             // Says that it has all, and never sends any of it.
             stream.input().transferTo(java.io.OutputStream.nullOutputStream());
@@ -230,8 +231,8 @@ class BlobFetcherTest {
         member(serving(file));
 
         // The stalled request does not time out during the test: its chunk must be requested from the other member.
-        var fetcher =
-                new BlobFetcher(asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofMillis(50));
+        var fetcher = new BlobFetcher(
+                BUNDLES, asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofMillis(50));
         assertThat(fetch(fetcher)).isEqualTo(file);
     }
 
@@ -256,8 +257,8 @@ class BlobFetcherTest {
 
     @Test
     void a_fetcher_that_is_closed_waits_no_longer_for_a_slow_member() throws Exception {
-        var fetcher =
-                new BlobFetcher(asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofHours(1));
+        var fetcher = new BlobFetcher(
+                BUNDLES, asker, presence, temp.resolve("partial"), Duration.ofHours(1), Duration.ofHours(1));
         member(stream -> {
             fetcher.close();
             stream.input().readAllBytes();
@@ -270,11 +271,11 @@ class BlobFetcherTest {
     void who_still_fetches_gives_what_it_has_already() throws Exception {
         MemoryHost between = host();
         var fetcher = new BlobFetcher(
-                between, presence, temp.resolve("between"), Duration.ofMinutes(1), Duration.ofMinutes(1));
-        between.handle(BlobProtocol.ID, new BlobServer(asked -> Optional.empty(), fetcher::underWay));
+                BUNDLES, between, presence, temp.resolve("between"), Duration.ofMinutes(1), Duration.ofMinutes(1));
+        between.handle(BUNDLES.id(), new BlobServer(BUNDLES, asked -> Optional.empty(), fetcher::underWay));
         MemoryHost source = host();
         var held = new Semaphore(file.length / 3);
-        source.handle(BlobProtocol.ID, server(asked -> {
+        source.handle(BUNDLES.id(), server(asked -> {
             held.acquireUninterruptibly(CHUNK);
             assertThat(asked).isEqualTo(sha256);
             return shelf(file).open(asked);
@@ -311,7 +312,7 @@ class BlobFetcherTest {
     void who_fetches_it_and_has_nothing_new_for_a_moment_is_asked_again() throws Exception {
         var questions = new AtomicInteger();
         member(stream -> {
-            for (Request request; (request = BlobProtocol.readRequest(stream.input())) != null; ) {
+            for (Request request; (request = BUNDLES.readRequest(stream.input())) != null; ) {
                 int asked = request.length() == 0 ? questions.incrementAndGet() : questions.get();
                 var has = new BitSet();
                 has.set(0, asked < 3 ? 1 : chunks.size());
@@ -326,7 +327,7 @@ class BlobFetcherTest {
     void what_is_here_already_does_not_travel() throws Exception {
         MemoryHost member = member(serving(file));
         var nearby = new AtomicInteger();
-        byte[] got = fetch(new BlobFetcher(asker, presence, temp.resolve("partial")), chunk -> {
+        byte[] got = fetch(new BlobFetcher(BUNDLES, asker, presence, temp.resolve("partial")), chunk -> {
             int at = chunks.indexOf(chunk) * CHUNK;
             byte[] found = Arrays.copyOfRange(file, at, at + chunk.size());
             // Two of three are at hand, and one of those has decayed.
@@ -342,7 +343,7 @@ class BlobFetcherTest {
     @Test
     void who_tells_of_chunks_that_the_file_does_not_have_is_not_waited_for() throws Exception {
         member(stream -> {
-            while (BlobProtocol.readRequest(stream.input()) != null) {
+            while (BUNDLES.readRequest(stream.input()) != null) {
                 var none = new BitSet();
                 none.set(chunks.size() + 7);
                 BlobProtocol.write(stream, new BlobProtocol.Answer(file.length, Optional.of(none), new BitSet()));
@@ -356,7 +357,7 @@ class BlobFetcherTest {
         var patience = Duration.ofMillis(200);
         var sent = new AtomicInteger();
         member(stream -> {
-            BlobProtocol.readRequest(stream.input());
+            BUNDLES.readRequest(stream.input());
             BlobProtocol.write(stream, new BlobProtocol.Answer(file.length, Optional.empty(), new BitSet()));
             BlobProtocol.write(stream, new BlobProtocol.Answer(file.length, Optional.empty(), new BitSet()));
             for (int i = 0; i < 1000; i++) {
@@ -365,7 +366,7 @@ class BlobFetcherTest {
                 LockSupport.parkNanos(patience.toNanos() / 4);
             }
         });
-        var fetcher = new BlobFetcher(asker, presence, temp.resolve("partial"), patience, patience);
+        var fetcher = new BlobFetcher(BUNDLES, asker, presence, temp.resolve("partial"), patience, patience);
         assertThatThrownBy(() -> fetch(fetcher)).hasMessageMatching("(?s).*(in time|too long).*");
         assertThat(sent.get()).isLessThan(100);
     }
@@ -378,8 +379,8 @@ class BlobFetcherTest {
         byte[] piece = new byte[64 << 10];
         long before = threads.getTotalThreadAllocatedBytes();
         long got = 0;
-        try (InputStream in = new BlobFetcher(asker, presence, temp.resolve("partial"))
-                .fetch(sha256, file.length, chunks, NearbyChunks.NONE)) {
+        try (InputStream in = new BlobFetcher(BUNDLES, asker, presence, temp.resolve("partial"))
+                .fetch(sha256, file.length, chunks, Transfer.Nearby.NONE)) {
             for (int n; (n = in.read(piece)) > 0; ) {
                 got += n;
             }

@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -6,9 +6,10 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
-import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
-import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.repository.blob.BlobProtocol.Answer;
+import network.mycelium.repository.blob.BlobProtocol.Request;
 import network.mycelium.wire.TimedInput;
 
 /// Takes from one member what it has of a file, chunk after chunk, until all is here or it has nothing to give.
@@ -21,14 +22,17 @@ final class PeerFetch {
     /// [BlobProtocol#WAIT].
     private static final int MAX_STALE = 3;
 
+    private final BlobProtocol protocol;
     private final Connection peer;
     private final String sha256;
     private final Transfer transfer;
     private final Duration patience;
     private final Deque<Integer> asked = new ArrayDeque<>();
     private boolean lied;
+    private volatile boolean hasSent;
 
-    PeerFetch(Connection peer, String sha256, Transfer transfer, Duration patience) {
+    PeerFetch(BlobProtocol protocol, Connection peer, String sha256, Transfer transfer, Duration patience) {
+        this.protocol = protocol;
         this.peer = peer;
         this.sha256 = sha256;
         this.transfer = transfer;
@@ -40,9 +44,18 @@ final class PeerFetch {
         return lied;
     }
 
+    PeerId peer() {
+        return peer.peer();
+    }
+
+    /// Whether it sent a whole chunk, which the transfer may have taken. Thread-safe.
+    boolean hasSent() {
+        return hasSent;
+    }
+
     /// @return what went wrong, or empty
     String run() {
-        try (Stream stream = peer.open(BlobProtocol.ID)) {
+        try (Stream stream = peer.open(protocol.id())) {
             return run(stream, new TimedInput(stream, patience, patience.multipliedBy(BlobProtocol.MESSAGE_PATIENCES)));
         } catch (IOException e) {
             return e.getMessage();
@@ -88,16 +101,16 @@ final class PeerFetch {
         }
     }
 
-    private static Answer answer(TimedInput in) throws IOException {
+    private Answer answer(TimedInput in) throws IOException {
         in.endMessage();
-        return BlobProtocol.readAnswer(in);
+        return protocol.readAnswer(in);
     }
 
     /// Notes what it has.
     ///
     /// @return how many chunks that is, or -1 if it has no such file
     private int look(Answer answer) throws IOException {
-        if (answer.size() >= 0 && answer.size() != transfer.size()) {
+        if (answer.size() >= 0 && answer.size() != transfer.fileSize()) {
             throw new IOException("has something else of %d bytes".formatted(answer.size()));
         }
         BitSet has = answer.chunks().orElseGet(BitSet::new);
@@ -112,7 +125,8 @@ final class PeerFetch {
 
     private void request(Stream stream, int chunk, int done) throws IOException {
         int part = Math.min(transfer.length(chunk) - done, BlobProtocol.MAX_LENGTH);
-        BlobProtocol.write(stream, new Request(sha256, transfer.offset(chunk) + (long) done, part, -1, chunk));
+        BlobProtocol.write(
+                stream, new Request(sha256, transfer.position(chunk) + done, part, -1, transfer.number(chunk)));
     }
 
     /// @return whether it was right
@@ -138,6 +152,7 @@ final class PeerFetch {
                     part -= n;
                 }
             }
+            hasSent = true;
             return transfer.arrived(chunk, incoming);
         }
     }

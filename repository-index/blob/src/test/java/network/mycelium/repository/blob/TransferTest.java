@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import network.mycelium.identity.Presence;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.Host;
@@ -35,6 +38,7 @@ public final class BlobFetcher implements AutoCloseable {
     private static final Duration BAN = Duration.ofMinutes(10);
     private static final int MAX_BANS = 1024;
 
+    private final BlobProtocol protocol;
     private final Host host;
     private final Presence presence;
     private final Partials partials;
@@ -47,13 +51,15 @@ public final class BlobFetcher implements AutoCloseable {
     private volatile boolean givenUp;
 
     /// @param presence who else may have something
-    public BlobFetcher(Host host, Presence presence, Path partials) {
-        this(host, presence, partials, BlobProtocol.PATIENCE, HURRY);
+    public BlobFetcher(BlobProtocol protocol, Host host, Presence presence, Path partials) {
+        this(protocol, host, presence, partials, BlobProtocol.PATIENCE, HURRY);
     }
 
     /// @param patience how long a member may take for one message
     /// @param hurry after how long somebody else is asked for the same chunk
-    public BlobFetcher(Host host, Presence presence, Path partials, Duration patience, Duration hurry) {
+    public BlobFetcher(
+            BlobProtocol protocol, Host host, Presence presence, Path partials, Duration patience, Duration hurry) {
+        this.protocol = protocol;
         this.host = host;
         this.presence = presence;
         this.partials = new Partials(partials);
@@ -73,7 +79,32 @@ public final class BlobFetcher implements AutoCloseable {
 
     /// Fetches a delta. A member that sends a wrong one is not banned, because it is asked for the whole bundle next.
     public InputStream fetchDelta(String sha256, int size) throws IOException {
-        return fetch(sha256, size, List.of(), NearbyChunks.NONE, _ -> {});
+        return fetch(sha256, size, List.of(), Transfer.Nearby.NONE, _ -> {});
+    }
+
+    /// Fetches a file of any size of which only the whole digest is known. It resumes after what the sink has.
+    ///
+    /// @throws BlobUnavailableException if the members do not provide it; the sink keeps what may be right
+    /// @throws IOException of the sink
+    public void fetch(String digest, long size, BlobSink sink) throws IOException {
+        partials.makeRoom(digest);
+        new RangeDownload(size, sink, (range, eligible) -> append(digest, range, eligible, sink), this::ban).run();
+    }
+
+    private Set<PeerId> append(String digest, Transfer.Range range, Predicate<PeerId> eligible, BlobSink sink)
+            throws IOException {
+        // Another connected peer could send wrong chunks under ever new keys.
+        Set<PeerId> members =
+                presence.present().stream().map(Presence.Present::peer).collect(Collectors.toSet());
+        var transfer = new Transfer(range, partials.file(UUID.randomUUID().toString()), hurry);
+        try (InputStream bytes = new Fetched(digest, transfer)) {
+            List<PeerFetch> asked = fetch(digest, transfer, eligible.and(members::contains), this::ban);
+            sink.append(bytes);
+            return asked.stream()
+                    .filter(PeerFetch::hasSent)
+                    .map(PeerFetch::peer)
+                    .collect(Collectors.toSet());
+        }
     }
 
     /// @param corrupt receives each member that sent a wrong chunk
@@ -90,7 +121,7 @@ public final class BlobFetcher implements AutoCloseable {
                 LOG.log(Level.INFO, "{0} of {1} bytes are taken from what is here already", saved, size);
             }
             underWay.putIfAbsent(sha256, transfer);
-            fetch(sha256, transfer, corrupt);
+            fetch(sha256, transfer, _ -> true, corrupt);
             done = true;
             return new Fetched(sha256, transfer);
         } finally {
@@ -154,21 +185,32 @@ public final class BlobFetcher implements AutoCloseable {
         }
     }
 
-    private void fetch(String sha256, Transfer transfer, Consumer<PeerId> corrupt) throws IOException {
-        List<Connection> peers = allowed(host.connections());
-        Set<PeerId> unreached = new HashSet<>();
-        List<String> failures = new ArrayList<>(work(sha256, transfer, peers, corrupt));
-        for (List<Connection> more; !transfer.isWhole() && !(more = connectMore(peers, unreached)).isEmpty(); ) {
-            failures.addAll(work(sha256, transfer, more, corrupt));
-            peers.addAll(more);
-        }
+    /// @return the members that were asked
+    private List<PeerFetch> fetch(
+            String sha256, Transfer transfer, Predicate<PeerId> eligible, Consumer<PeerId> corrupt) throws IOException {
+        Set<PeerId> tried = new HashSet<>(Set.of(host.id()));
+        Predicate<PeerId> isNew = eligible.and(peer -> !isBanned(peer) && tried.add(peer));
+        List<Connection> peers = host.connections().stream()
+                .filter(connection -> isNew.test(connection.peer()))
+                .limit(MAX_PEERS)
+                .toList();
+        List<PeerFetch> asked = new ArrayList<>();
+        List<String> failures = new ArrayList<>();
+        do {
+            List<PeerFetch> fetches = peers.stream()
+                    .map(peer -> new PeerFetch(protocol, peer, sha256, transfer, patience))
+                    .toList();
+            asked.addAll(fetches);
+            failures.addAll(work(transfer, fetches, corrupt));
+        } while (!transfer.isWhole() && !(peers = connectMore(isNew)).isEmpty());
         if (!transfer.isWhole()) {
-            throw new IOException("%d of %d bytes came; %s"
+            throw new BlobUnavailableException("%d of %d bytes came; %s"
                     .formatted(
                             transfer.arrived(),
                             transfer.size(),
                             failures.isEmpty() ? "no member is there" : String.join("; ", failures)));
         }
+        return asked;
     }
 
     /// What is being fetched now.
@@ -176,49 +218,41 @@ public final class BlobFetcher implements AutoCloseable {
         return Optional.ofNullable(underWay.get(sha256));
     }
 
-    private List<Connection> allowed(List<Connection> all) {
+    private boolean isBanned(PeerId peer) {
         long now = System.nanoTime();
-        List<Connection> allowed = new ArrayList<>(all);
-        allowed.removeIf(c -> banned.getOrDefault(c.peer(), now) - now > 0);
-        return allowed;
+        return banned.getOrDefault(peer, now) - now > 0;
     }
 
-    /// To some members that were not asked yet.
-    private List<Connection> connectMore(List<Connection> asked, Set<PeerId> unreached) {
+    /// @param isNew accepts each member once
+    private List<Connection> connectMore(Predicate<PeerId> isNew) {
         List<Connection> more = new ArrayList<>();
         List<Presence.Present> others = new ArrayList<>(presence.present());
         // Not all nodes the same ones.
         Collections.shuffle(others, ThreadLocalRandom.current());
         for (Presence.Present present : others) {
-            boolean known = present.peer().equals(host.id())
-                    || asked.stream().anyMatch(c -> c.peer().equals(present.peer()))
-                    || unreached.contains(present.peer());
-            if (!known && more.size() < MAX_MORE && !givenUp) {
+            if (more.size() < MAX_MORE && !givenUp && isNew.test(present.peer())) {
                 try {
                     more.add(host.connect(present.peer(), present.addresses()));
                 } catch (IOException e) {
-                    unreached.add(present.peer());
                     LOG.log(Level.DEBUG, "{0} is not reached: {1}", present.peer(), e.getMessage());
                 }
             }
         }
-        return allowed(more);
+        return more;
     }
 
-    private List<String> work(String sha256, Transfer transfer, List<Connection> peers, Consumer<PeerId> corrupt)
-            throws IOException {
+    private List<String> work(Transfer transfer, List<PeerFetch> fetches, Consumer<PeerId> corrupt) throws IOException {
         List<String> failures = Collections.synchronizedList(new ArrayList<>());
-        for (Connection peer : peers.subList(0, Math.min(peers.size(), MAX_PEERS))) {
-            var fetch = new PeerFetch(peer, sha256, transfer, patience);
+        for (PeerFetch fetch : fetches) {
             transfer.begin(fetch);
-            Thread.ofVirtual().name("fetch from " + peer.peer()).start(() -> {
+            Thread.ofVirtual().name("fetch from " + fetch.peer()).start(() -> {
                 try {
                     String problem = fetch.run();
                     if (!problem.isEmpty()) {
-                        failures.add(peer.peer() + ": " + problem);
+                        failures.add(fetch.peer() + ": " + problem);
                     }
                     if (fetch.lied()) {
-                        corrupt.accept(peer.peer());
+                        corrupt.accept(fetch.peer());
                     }
                 } finally {
                     transfer.end(fetch);
@@ -245,8 +279,9 @@ public final class BlobFetcher implements AutoCloseable {
         banned.put(peer, System.nanoTime() + BAN.toNanos());
         LOG.log(
                 Level.WARNING,
-                "{0} sent a wrong chunk; it is not asked for bundles for {1} minutes",
+                "{0} sent a wrong chunk; it is not asked over {1} for {2} minutes",
                 peer,
+                protocol.id(),
                 BAN.toMinutes());
     }
 }

@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -90,13 +90,14 @@ class SwarmTest {
             }
         };
         var fetcher = new BlobFetcher(
+                BlobProtocol.BUNDLES,
                 host,
                 presence,
                 temp.resolve("partial" + number),
                 BlobProtocol.PATIENCE.multipliedBy(SLOWNESS),
                 Duration.ofMillis(500L * SLOWNESS));
         BlobServer.Shelf shelf = asked -> has ? Optional.of(counted(Files.newByteChannel(served))) : Optional.empty();
-        host.handle(BlobProtocol.ID, new BlobServer(shelf, fetcher::underWay));
+        host.handle(BlobProtocol.BUNDLES.id(), new BlobServer(BlobProtocol.BUNDLES, shelf, fetcher::underWay));
         return new Node(host, fetcher);
     }
 
@@ -157,7 +158,7 @@ class SwarmTest {
                 fetches.add(fetched);
                 Thread.ofVirtual().start(() -> {
                     try {
-                        InputStream in = node.fetcher().fetch(sha256, SIZE, chunks, NearbyChunks.NONE);
+                        InputStream in = node.fetcher().fetch(sha256, SIZE, chunks, Transfer.Nearby.NONE);
                         fetched.complete(in);
                     } catch (IOException | RuntimeException e) {
                         fetched.completeExceptionally(e);

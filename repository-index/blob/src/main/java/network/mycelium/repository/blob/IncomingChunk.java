@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,15 +6,22 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.Set;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.wire.Delimited;
 import network.mycelium.wire.ProtoReader;
 import network.mycelium.wire.ProtoWriter;
 
-/// Parts of files by their SHA-256, over and over on one stream: a request, then what there is of the file and the
+/// Parts of files by their digest, over and over on one stream: a request, then what there is of the file and the
 /// bytes asked for. Who still fetches a file gives what it has already. What comes is checked by who asked.
-public final class BlobProtocol {
-    public static final String ID = "/mycelium/blobs/1.0.0";
+///
+/// @param id each kind of file has its own, so that its server decides who may read it
+/// @param maxFile bytes of the largest file
+/// @param digestLengths the accepted lengths of a digest, in bytes
+public record BlobProtocol(String id, long maxFile, Set<Integer> digestLengths) {
+    /// Bundles and indexes, which every member may read.
+    public static final BlobProtocol BUNDLES = new BlobProtocol("/mycelium/blobs/1.0.0", Integer.MAX_VALUE, Set.of(32));
+
     /// The most bytes of one request.
     static final int MAX_LENGTH = 1 << 20;
 
@@ -28,14 +35,12 @@ public final class BlobProtocol {
     static final int MESSAGE_PATIENCES = 2;
 
     static final int MAX_CHUNKS = 32 * 1024;
-    private static final long MAX_FILE = Integer.MAX_VALUE;
     private static final int MAX_REQUEST = 256;
     private static final int MAX_ANSWER = 16 * 1024;
-    private static final int DIGEST = 32;
 
     /// Asks for so many bytes. If there are none of them yet, the answer says what there is.
     ///
-    /// @param sha256 64 hexadecimal digits
+    /// @param sha256 the digest, in hexadecimal
     /// @param known with a length of 0: answer when there are more chunks than so many, or after [#WAIT]; if -1, at
     ///     once
     /// @param chunk the number of the chunk that is asked for; -1 where there are none
@@ -68,15 +73,13 @@ public final class BlobProtocol {
         }
     }
 
-    private BlobProtocol() {}
-
     static void write(Stream stream, Request request) throws IOException {
         Delimited.write(stream, request.toBytes());
     }
 
     /// @return null at the end
     /// @throws IOException if it is none, or a number in it is not within its bounds
-    static Request readRequest(InputStream stream) throws IOException {
+    Request readRequest(InputStream stream) throws IOException {
         byte[] message = Delimited.readOrEnd(stream, MAX_REQUEST);
         if (message == null) {
             return null;
@@ -89,7 +92,7 @@ public final class BlobProtocol {
     }
 
     /// @throws IllegalArgumentException if it is none
-    static Request request(ProtoReader in) {
+    Request request(ProtoReader in) {
         byte[] digest = new byte[0];
         long offset = 0;
         long length = 0;
@@ -98,14 +101,14 @@ public final class BlobProtocol {
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
                 case 1 -> digest = in.bytes();
-                case 2 -> offset = number(in, "offset", MAX_FILE);
+                case 2 -> offset = number(in, "offset", maxFile);
                 case 3 -> length = number(in, "length", MAX_LENGTH);
                 case 4 -> known = number(in, "number of known chunks", MAX_CHUNKS + 1) - 1;
                 case 5 -> chunk = number(in, "chunk", MAX_CHUNKS) - 1;
                 default -> {}
             }
         }
-        if (digest.length != DIGEST) {
+        if (!digestLengths.contains(digest.length)) {
             throw new IllegalArgumentException("its digest has %d bytes".formatted(digest.length));
         }
         return new Request(HexFormat.of().formatHex(digest), offset, (int) length, (int) known, (int) chunk);
@@ -132,7 +135,7 @@ public final class BlobProtocol {
     }
 
     /// @throws IOException if it is none, or a number in it is not within its bounds
-    static Answer readAnswer(InputStream stream) throws IOException {
+    Answer readAnswer(InputStream stream) throws IOException {
         try {
             return answer(new ProtoReader(Delimited.read(stream, MAX_ANSWER)));
         } catch (IllegalArgumentException e) {
@@ -141,13 +144,13 @@ public final class BlobProtocol {
     }
 
     /// @throws IllegalArgumentException if it is none
-    static Answer answer(ProtoReader in) {
+    Answer answer(ProtoReader in) {
         long size = -1;
         Optional<BitSet> chunks = Optional.empty();
         BitSet given = new BitSet();
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
-                case 1 -> size = number(in, "size", MAX_FILE + 1) - 1;
+                case 1 -> size = number(in, "size", maxFile + 1) - 1;
                 case 2 -> chunks = Optional.of(chunks(in));
                 case 3 -> given = chunks(in);
                 default -> {}

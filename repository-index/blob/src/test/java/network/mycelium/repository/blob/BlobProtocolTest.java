@@ -1,4 +1,4 @@
-package network.mycelium.repository.peers.blob;
+package network.mycelium.repository.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.Random;
-import network.mycelium.repository.peers.blob.BlobProtocol.Answer;
-import network.mycelium.repository.peers.blob.BlobProtocol.Request;
+import network.mycelium.repository.blob.BlobProtocol.Answer;
+import network.mycelium.repository.blob.BlobProtocol.Request;
 import network.mycelium.testing.Seeds;
 import network.mycelium.wire.Delimited;
 import network.mycelium.wire.ProtoWriter;
@@ -29,11 +29,11 @@ class BlobProtocolTest {
     };
 
     private static Request request(byte[] message) throws IOException {
-        return BlobProtocol.readRequest(new ByteArrayInputStream(Delimited.frame(message)));
+        return BlobProtocol.BUNDLES.readRequest(new ByteArrayInputStream(Delimited.frame(message)));
     }
 
     private static Answer answer(byte[] message) throws IOException {
-        return BlobProtocol.readAnswer(new ByteArrayInputStream(Delimited.frame(message)));
+        return BlobProtocol.BUNDLES.readAnswer(new ByteArrayInputStream(Delimited.frame(message)));
     }
 
     @Test

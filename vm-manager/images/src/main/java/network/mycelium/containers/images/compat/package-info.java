@@ -1,0 +1,2 @@
+/// Exchanges blobs with nodes of earlier releases.
+package network.mycelium.containers.images.compat;
