@@ -99,7 +99,15 @@ public final class WorkloadPolicy implements WritePolicy {
             }
         }
         report(write, compiled.findings());
-        if (write.tenant() && (hasNewPods || key.kind() == Kind.SERVICE)) {
+        // An annotation can disable AppArmor without a change of the pod's spec.
+        if (write.tenant()
+                && (hasNewPods
+                        || key.kind() == Kind.SERVICE
+                        || !compiled.document()
+                                .child("security")
+                                .equals(compiler.compile(write.stored().orElseThrow())
+                                        .document()
+                                        .child("security")))) {
             TenantLimits.require(compiled);
         }
         requireNative(compiled, write.stored().isEmpty());
