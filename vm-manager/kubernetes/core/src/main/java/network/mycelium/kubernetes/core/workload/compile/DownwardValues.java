@@ -27,14 +27,17 @@ record DownwardValues(Compilation compilation) {
                 switch (field) {
                     case "status.podIP", "status.podIPs" -> "$(MYCELIUM_ADDRESS)";
                     case "spec.nodeName" -> "$(MYCELIUM_NODE_NAME)";
-                    case "metadata.name", "metadata.labels['statefulset.kubernetes.io/pod-name']" ->
+                    case "metadata.labels['statefulset.kubernetes.io/pod-name']" ->
+                        workload.kind() == Kind.STATEFUL_SET ? "$(MYCELIUM_REPLICA)" : null;
+                    case "metadata.name" ->
                         switch (workload.kind()) {
                             case POD -> null;
                             case JOB -> workload.key().name() + "-$(MYCELIUM_JOB_ATTEMPT)";
                             case CRON_JOB -> workload.key().name() + "-$(MYCELIUM_JOB_RUN)-$(MYCELIUM_JOB_ATTEMPT)";
                             default -> "$(MYCELIUM_REPLICA)";
                         };
-                    case "metadata.annotations['batch.kubernetes.io/job-completion-index']" -> "$(MYCELIUM_JOB_INDEX)";
+                    case "metadata.annotations['batch.kubernetes.io/job-completion-index']" ->
+                        workload.runsToCompletion() ? "$(MYCELIUM_JOB_INDEX)" : null;
                     case "metadata.labels['apps.kubernetes.io/pod-index']" ->
                         workload.kind() == Kind.STATEFUL_SET ? "$(MYCELIUM_ORDINAL)" : null;
                     default -> null;

@@ -39,9 +39,9 @@ record PodSecurity(Compilation compilation) {
     JsonObject security() {
         Set<String> dropped = new TreeSet<>();
         compilation.containers().forEach(container -> dropped.addAll(capabilities(container, "drop")));
-        restricts(
+        warnOfOthers(
                 "capabilities.drop",
-                container -> capabilities(container, "drop").equals(dropped) && !dropped.isEmpty());
+                container -> capabilities(container, "drop").equals(dropped));
         boolean hasUserNamespace = Boolean.FALSE.equals(compilation.pod().get("hostUsers"))
                 || !Annotations.of(compilation.workload().object(), Annotations.TENANT)
                         .isEmpty();
@@ -101,8 +101,15 @@ record PodSecurity(Compilation compilation) {
     /// Whether any container asks for a restriction. It warns of those that get it without asking.
     private boolean restricts(String field, Predicate<Compilation.Container> asks) {
         boolean any = compilation.containers().stream().anyMatch(asks);
+        if (any) {
+            warnOfOthers(field, asks);
+        }
+        return any;
+    }
+
+    private void warnOfOthers(String field, Predicate<Compilation.Container> asks) {
         for (Compilation.Container container : compilation.containers()) {
-            if (any && !asks.test(container)) {
+            if (!asks.test(container)) {
                 compilation
                         .findings()
                         .warn(
@@ -110,7 +117,6 @@ record PodSecurity(Compilation compilation) {
                                 "the stricter setting of another container applies to this one too");
             }
         }
-        return any;
     }
 
     private Set<String> added() {

@@ -145,8 +145,15 @@ final class WorkloadCompiler {
     private JsonObject sandbox() {
         JsonObject pod = compilation.pod();
         Map<String, String> hosts = new TreeMap<>();
-        pod.children("hostAliases")
-                .forEach(alias -> alias.texts("hostnames").forEach(name -> hosts.putIfAbsent(name, alias.text("ip"))));
+        for (JsonObject alias : pod.children("hostAliases")) {
+            for (String name : alias.texts("hostnames")) {
+                if (!hosts.computeIfAbsent(name, _ -> alias.text("ip")).equals(alias.text("ip"))) {
+                    findings.warn(
+                            compilation.path("hostAliases"),
+                            "Mycelium gives %s only its first address".formatted(name));
+                }
+            }
+        }
         Map<String, String> sysctls = new TreeMap<>();
         pod.children("securityContext", "sysctls")
                 .forEach(each -> sysctls.put(each.text("name").replace('/', '.'), each.text("value")));
@@ -231,10 +238,12 @@ final class WorkloadCompiler {
                 if (port.number("hostPort") == 0 || isIsolated) {
                     ports.putIfAbsent(declared.toString(), declared);
                 } else {
-                    ports.put(
-                            declared.toString(),
-                            declared.with("published", port.get("hostPort"))
-                                    .with("publishedAddress", port.get("hostIP")));
+                    JsonObject published = declared.with("published", port.get("hostPort"))
+                            .with("publishedAddress", port.get("hostIP"));
+                    // The first host port takes the place of the plain declaration.
+                    boolean isFurther =
+                            ports.getOrDefault(declared.toString(), declared).has("published");
+                    ports.put((isFurther ? published : declared).toString(), published);
                 }
                 if (port.number("hostPort") != 0 && isIsolated) {
                     findings.warn(

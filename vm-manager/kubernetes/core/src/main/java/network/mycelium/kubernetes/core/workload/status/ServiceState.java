@@ -64,7 +64,8 @@ record ServiceState(DerivedState state, CompiledObject compiled, Observation see
                         "protocol", port.get("protocol"),
                         "port",
                                 compiled.document().children("ports").stream()
-                                        .filter(each -> each.number("port") == port.number("port"))
+                                        .filter(each -> each.number("port") == port.number("port")
+                                                && each.text("protocol").equalsIgnoreCase(port.text("protocol")))
                                         .map(each -> each.get("target"))
                                         .findFirst()
                                         .orElse(null)))
