@@ -37,7 +37,8 @@ public final class CronSchedule {
 
     /// @throws IllegalArgumentException as [#check]
     CronSchedule(String expression, ZoneId zone) {
-        String fields = MACROS.getOrDefault(expression, expression);
+        // The library reads SUN as 7, which cannot start a range.
+        String fields = MACROS.getOrDefault(expression, expression).replaceAll("(?i)\\bSUN-(?!SUN)", "0-");
         this.zone = zone;
         this.everyHour = fields.matches("\\S+\\s+\\*(/1)?\\s.*");
         try {

@@ -104,9 +104,7 @@ final class JobPlanner {
             return run.end(JobRun.Status.SUCCEEDED, 0, "", at.now());
         }
         if (run.failures() > job.retries()) {
-            Optional<Attempt> last = run.attempts().reversed().stream()
-                    .filter(each -> each.status() == Attempt.Status.FAILED)
-                    .findFirst();
+            Optional<Attempt> last = run.lastFailure();
             int code = last.map(Attempt::exit).filter(exit -> exit > 0).orElse(1);
             return run.end(JobRun.Status.FAILED, code, last.map(Attempt::reason).orElse("no retry is left"), at.now());
         }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// One execution of a job.
@@ -55,13 +56,20 @@ record JobRun(
         return attempts.stream().filter(Attempt::isRunning).toList();
     }
 
+    Optional<Attempt> lastFailure() {
+        return attempts.reversed().stream()
+                .filter(each -> each.status() == Attempt.Status.FAILED)
+                .findFirst();
+    }
+
     /// Adds an attempt, or replaces one that runs, and counts its result.
     JobRun with(Attempt attempt) {
         List<Attempt> all = new ArrayList<>(attempts);
         all.removeIf(each -> each.id() == attempt.id());
         List<Attempt> old = all.stream().filter(each -> !each.isRunning()).toList();
         if (!attempt.isRunning() && old.size() >= ENDED_ATTEMPTS) {
-            all.remove(old.getFirst());
+            // The last failure stays, because it gives the run its exit code.
+            all.remove(old.get(lastFailure().equals(Optional.of(old.getFirst())) ? 1 : 0));
         }
         all.add(attempt);
         all.sort(Comparator.comparingLong(Attempt::id));
