@@ -16,10 +16,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class IdleConnectionsTest {
+    private static final int LIMIT = 64;
+
     private final MemoryNetwork network = new MemoryNetwork(1, MemoryNetwork.Conditions.LOCAL);
     private final MemoryHost host = network.host(id(-1));
     private final AtomicLong nanos = new AtomicLong();
-    private final IdleConnections connections = new IdleConnections(host, 64, nanos::get);
+    private final IdleConnections connections = new IdleConnections(host, LIMIT, nanos::get);
 
     private static PeerId id(int number) {
         return new PeerId(Multihash.digest(
@@ -44,7 +46,8 @@ class IdleConnectionsTest {
             dial(i);
             connections.release(id(i));
         }
-        assertThat(host.connections()).hasSize(56);
+        // An eighth stays free for other dials and for inbound connections.
+        assertThat(host.connections()).hasSize(LIMIT - LIMIT / 8);
         assertThat(host.connection(id(0))).isPresent();
     }
 

@@ -38,6 +38,9 @@ import org.junit.jupiter.api.Test;
 
 class PacketServiceTest {
     private static final Cid CID = Cid.parse("bafkqaaa");
+    private static final Information TUNING = Information.of(
+            Information.CONSCIOUSNESS_SYNC,
+            "{\"sync_type\":\"tuning\",\"new_parameters\":{\"integration_threshold\":0.85}}");
 
     private final MemoryNetwork network = new MemoryNetwork(1, MemoryNetwork.Conditions.LOCAL);
     private final List<TestNode> all = new CopyOnWriteArrayList<>();
@@ -109,19 +112,37 @@ class PacketServiceTest {
     }
 
     @Test
-    void a_document_takes_the_newest_value_despite_a_fast_clock_and_holds_one_that_needs_validation() throws Exception {
-        Information sync = Information.of(
-                Information.CONSCIOUSNESS_SYNC,
-                "{\"sync_type\":\"tuning\",\"new_parameters\":{\"integration_threshold\":0.85}}");
-        send(sync.withRule("version", Long.toString(System.currentTimeMillis() + 3_600_000)));
-        String newest = send(sync);
-        send(sync.withRule("version", "5"));
-        String held = send(Information.of(sync.type(), Map.of("sync_type", "tuning", "validation_required", true)));
+    void a_document_takes_the_newest_value_despite_a_fast_clock() throws Exception {
+        send(tuningAhead(Duration.ofHours(1)));
+        String newest = send(TUNING);
         assertThat(elm.service.document("tuning").orElseThrow().id()).isEqualTo(newest);
+    }
+
+    @Test
+    void an_older_version_does_not_replace_a_document() throws Exception {
+        String newest = send(TUNING);
+        send(TUNING.withRule("version", "5"));
+        assertThat(elm.service.document("tuning").orElseThrow().id()).isEqualTo(newest);
+        assertThat(elm.service.knowledge(9)).hasSize(1);
+    }
+
+    @Test
+    void a_value_that_needs_validation_is_held_until_it_is_released() throws Exception {
+        String before = send(TUNING);
+        String held = send(Information.of(TUNING.type(), Map.of("sync_type", "tuning", "validation_required", true)));
+        assertThat(elm.service.document("tuning").orElseThrow().id()).isEqualTo(before);
         elm.service.store.release(elm.service.lineage(held).getFirst());
         assertThat(elm.service.document("tuning").orElseThrow().id()).isEqualTo(held);
         assertThat(elm.service.knowledge(9)).hasSize(1);
-        assertThatThrownBy(() -> send(sync.withRule("version", "9".repeat(18)))).hasMessageContaining("four hours");
+    }
+
+    @Test
+    void a_version_more_than_four_hours_ahead_is_refused() {
+        assertThatThrownBy(() -> send(tuningAhead(Duration.ofHours(5)))).hasMessageContaining("four hours");
+    }
+
+    private static Information tuningAhead(Duration skew) {
+        return TUNING.withRule("version", Long.toString(System.currentTimeMillis() + skew.toMillis()));
     }
 
     @Test
@@ -212,10 +233,11 @@ class PacketServiceTest {
             long queued = IntStream.range(1, 1000)
                     .filter(number -> worker.offer(PacketPriority.BULK, () -> order.add(number)))
                     .count();
-            assertThat(queued).isEqualTo(448);
+            // The last eighth of the 512 places is for urgent tasks.
+            assertThat(queued).isEqualTo(512 - 512 / 8);
             assertThat(worker.offer(PacketPriority.URGENT, () -> order.add(0))).isTrue();
             release.release();
-            soon(() -> order.size() == 449);
+            soon(() -> order.size() == queued + 1);
             assertThat(order).isSorted();
         }
     }
