@@ -6,9 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import network.mycelium.ipfs.replication.list.OwnPages;
@@ -21,8 +23,8 @@ import network.mycelium.ipfs.replication.wire.PageCodec;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// The pages of all members on this node: what it tells itself, and what it heard. Its own are on the disk before
@@ -30,12 +32,12 @@ import network.mycelium.support.gossip.SignedRecords.Verdict;
 public final class SharedList {
     private static final Logger LOG = System.getLogger(SharedList.class.getName());
     private static final byte[] NO_TYPE = {};
-    /// The log is compacted from this size on, if most of it is obsolete.
-    private static final long SMALL = 4 << 20;
-    private static final int BATCH = 1 << 20;
 
     private final Envelopes envelopes;
-    private final Log log;
+    private final StateLog log;
+    /// Appends share it, so that they can share a sync of the disk. A compaction excludes them.
+    private final ReadWriteLock writing = new ReentrantReadWriteLock();
+
     private final ToLongFunction<PeerId> budget;
     /// Guarded by this.
     private final Pages pages = new Pages();
@@ -44,24 +46,21 @@ public final class SharedList {
     private final List<byte[]> unwritten = new ArrayList<>();
     private final PinLedger ledger;
     private boolean synced;
+    private volatile long compactedBytes;
 
     /// @param log of this list alone
     /// @param budget how many bytes the pages of a member may have together
     public SharedList(Envelopes envelopes, Log log, ToLongFunction<PeerId> budget, Roster roster) {
         this.envelopes = envelopes;
-        this.log = log;
+        this.log = new StateLog(log);
         this.budget = budget;
         this.ledger = new PinLedger(envelopes.self(), pages, own, roster);
-        for (long next = log.first(); next < log.next(); ) {
-            try {
-                List<byte[]> records = log.read(next, BATCH);
-                records.forEach(record -> add(record, true));
-                next += records.size();
-            } catch (DamagedException e) {
-                LOG.log(Level.WARNING, "A page about replicas is damaged; other members have it: {0}", e.getMessage());
-                next++;
-            }
+        for (String damage : this.log.replay(record -> add(record, true))) {
+            LOG.log(Level.WARNING, "A page about replicas is damaged; other members have it: {0}", damage);
         }
+        compactedBytes = pages.envelopes().stream()
+                .mapToLong(envelope -> envelope.length)
+                .sum();
         ledger.refresh();
     }
 
@@ -87,7 +86,7 @@ public final class SharedList {
     /// See [PinLedger#forgetDeparted]. The pages leave the disk too, or a restart would bring their pins back.
     public void forgetDeparted(Predicate<Cid> stored) {
         if (pins(all -> all.forgetDeparted(stored))) {
-            rewriteIf(live -> true);
+            compact();
         }
     }
 
@@ -179,38 +178,22 @@ public final class SharedList {
 
     /// Records may come in any order: when they are read again, the newest of each page counts.
     private void write(List<byte[]> records) {
-        append(records);
-        if (log.bytes() > SMALL) {
-            rewriteIf(live -> log.bytes() > SMALL + 4 * live);
+        holding(writing.readLock(), () -> log.append(records));
+        if (log.isMostlyObsolete(compactedBytes)) {
+            compact();
         }
     }
 
-    /// @param worthwhile gets the bytes of the pages that count
-    private void rewriteIf(LongPredicate worthwhile) {
-        // What was written before this is among the pages that are read after it.
-        long first = log.next();
-        List<byte[]> all = ask(Pages::envelopes);
-        long live = all.stream().mapToLong(envelope -> envelope.length).sum();
-        if (worthwhile.test(live)) {
-            append(all);
-            log.truncateBefore(first);
-        }
+    private void compact() {
+        holding(writing.writeLock(), () -> compactedBytes = log.compact(ask(Pages::envelopes).stream()));
     }
 
-    private void append(List<byte[]> records) {
-        List<byte[]> batch = new ArrayList<>();
-        int size = 0;
-        for (byte[] record : records) {
-            batch.add(record);
-            size += record.length;
-            if (size > BATCH) {
-                log.append(batch);
-                batch = new ArrayList<>();
-                size = 0;
-            }
-        }
-        if (!batch.isEmpty()) {
-            log.append(batch);
+    private static void holding(Lock lock, Runnable action) {
+        lock.lock();
+        try {
+            action.run();
+        } finally {
+            lock.unlock();
         }
     }
 }
