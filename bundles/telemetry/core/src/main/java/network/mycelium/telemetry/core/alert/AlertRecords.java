@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +13,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 import network.mycelium.support.protobuf.StrictParser;
 import network.mycelium.telemetry.core.wire.AlertRecord;
 import network.mycelium.telemetry.core.wire.AlertVersions;
@@ -42,7 +43,8 @@ public final class AlertRecords {
             .limit(AlertRecord.getDescriptor(), "acknowledged", MAX_ITEMS);
 
     /// A record with its verified signer.
-    public record Signed(String author, AlertRecord record, ByteString envelope) {
+    public record Signed(String author, AlertRecord record, ByteString envelope)
+            implements SignedRecords.Entry<String, String, Signed> {
         public String subject() {
             return record.getHead().getSubject();
         }
@@ -55,7 +57,18 @@ public final class AlertRecords {
             return head.getVersionsOrDefault(author, 0) >= version();
         }
 
-        private long cost() {
+        @Override
+        public String key() {
+            return subject();
+        }
+
+        @Override
+        public boolean covers(Signed other) {
+            return other.isCoveredBy(record.getHead());
+        }
+
+        @Override
+        public long size() {
             return Math.max(LEAST_COST, envelope.size());
         }
     }
@@ -71,7 +84,7 @@ public final class AlertRecords {
     private final Envelopes envelopes;
     private final AlertCluster cluster;
     private final Listener listener;
-    private final TreeMap<String, List<Signed>> subjects = new TreeMap<>();
+    private final SignedRecords<String, String, Signed> store = new SignedRecords<>();
 
     public AlertRecords(Envelopes envelopes, AlertCluster cluster, Listener listener) {
         this.envelopes = envelopes;
@@ -90,7 +103,7 @@ public final class AlertRecords {
             return false;
         }
         synchronized (this) {
-            return isNew(signed) && fits(signed) && add(signed, false);
+            return check(signed) == Verdict.NEW && add(signed, false);
         }
     }
 
@@ -99,8 +112,8 @@ public final class AlertRecords {
     /// @throws IllegalArgumentException if it is malformed
     public synchronized void restore(ByteString envelope) {
         Signed signed = open(envelope);
-        if (isNew(signed)) {
-            put(signed);
+        if (store.isNew(signed)) {
+            store.put(signed);
         }
     }
 
@@ -138,39 +151,19 @@ public final class AlertRecords {
         };
     }
 
-    private boolean isNew(Signed signed) {
-        return siblings(signed.subject()).stream().noneMatch(known -> signed.isCoveredBy(known.record.getHead()));
-    }
-
-    private boolean fits(Signed signed) {
-        long used = all().stream()
-                .filter(known ->
-                        known.author.equals(signed.author) && !known.subject().equals(signed.subject()))
-                .mapToLong(Signed::cost)
-                .sum();
-        boolean trusted = cluster.rights(signed.author) == AlertCluster.Rights.ALL;
-        return used + signed.cost() <= (trusted ? QUOTA : OWN_NODE_QUOTA);
+    private Verdict check(Signed signed) {
+        return store.check(signed, cluster.rights(signed.author) == AlertCluster.Rights.ALL ? QUOTA : OWN_NODE_QUOTA);
     }
 
     private boolean add(Signed signed, boolean own) {
         List<Signed> before = siblings(signed.subject());
-        put(signed);
+        store.put(signed);
         boolean durable = before.size() != 1
                 || !before.getFirst().author.equals(signed.author)
                 || before.getFirst().record.getExpires() / DAY != signed.record.getExpires() / DAY
                 || !essence(before.getFirst().record).equals(essence(signed.record));
         listener.added(signed, own, durable);
         return true;
-    }
-
-    private void put(Signed signed) {
-        Stream<Signed> others =
-                siblings(signed.subject()).stream().filter(known -> !known.isCoveredBy(signed.record.getHead()));
-        subjects.put(
-                signed.subject(),
-                Stream.concat(others, Stream.of(signed))
-                        .sorted(Comparator.comparing(Signed::author))
-                        .toList());
     }
 
     /// A record without the parts that change at each evaluation.
@@ -201,7 +194,7 @@ public final class AlertRecords {
                 .setExpires(expires)
                 .build();
         var signed = new Signed(self, record, ByteString.copyFrom(envelopes.seal(DOMAIN, TYPE, record.toByteArray())));
-        if (!Subjects.hasAlerts(subject) && !fits(signed)) {
+        if (!Subjects.hasAlerts(subject) && check(signed) == Verdict.TOO_LARGE) {
             throw new IllegalStateException("This node has reached its limit of 4,096 alert records or 16 MiB."
                     + " Run the command on another member.");
         }
@@ -220,7 +213,9 @@ public final class AlertRecords {
     }
 
     synchronized List<Signed> siblings(String subject) {
-        return subjects.getOrDefault(subject, List.of());
+        return store.siblings(subject).stream()
+                .sorted(Comparator.comparing(Signed::author))
+                .toList();
     }
 
     /// The merged state of a group.
@@ -229,40 +224,32 @@ public final class AlertRecords {
     }
 
     synchronized List<String> subjects(String prefix) {
-        return List.copyOf(subjects.subMap(prefix, prefix + Character.MAX_VALUE).keySet());
+        return List.copyOf(store.keys().subSet(prefix, prefix + Character.MAX_VALUE));
     }
 
     public synchronized List<Signed> all() {
-        return subjects.values().stream().flatMap(List::stream).toList();
+        return store.stream().toList();
     }
 
     /// What this node has, for a sync.
     public synchronized List<AlertVersions> heads() {
-        return subjects.keySet().stream().map(this::head).toList();
+        return store.keys().stream().map(this::head).toList();
     }
 
     /// The envelopes that a member with these heads lacks, up to [#MAX_RECORD] bytes in all.
     public List<ByteString> missing(List<AlertVersions> heads) {
         Map<String, AlertVersions> known = new HashMap<>();
         heads.forEach(head -> known.put(head.getSubject(), head));
-        List<ByteString> found = new ArrayList<>();
-        long size = 0;
-        for (Signed signed : all()) {
-            AlertVersions head = known.getOrDefault(signed.subject(), AlertVersions.getDefaultInstance());
-            if (!signed.isCoveredBy(head) && size + signed.cost() <= MAX_RECORD) {
-                found.add(signed.envelope);
-                size += signed.cost();
-            }
-        }
-        return found;
+        Stream<Signed> lacking = all().stream()
+                .filter(one -> !one.isCoveredBy(known.getOrDefault(one.subject(), AlertVersions.getDefaultInstance())));
+        return SignedRecords.page(lacking, Signed::size, MAX_RECORD).stream()
+                .map(Signed::envelope)
+                .toList();
     }
 
     /// Drops the records that have expired, or whose signer has lost the right to publish them.
     public synchronized void prune(long now) {
-        subjects.replaceAll((_, siblings) -> siblings.stream()
-                .filter(signed ->
-                        signed.record.getExpires() > now && (signed.author.equals(cluster.self()) || isAllowed(signed)))
-                .toList());
-        subjects.values().removeIf(List::isEmpty);
+        store.removeIf(signed ->
+                signed.record.getExpires() <= now || !(signed.author.equals(cluster.self()) || isAllowed(signed)));
     }
 }
