@@ -6,12 +6,13 @@ import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.Envelopes;
+import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.gossip.SignedRecords.Verdict;
 
 /// Stores signed inventories, one file for each node. Thread-safe.
 final class InventoryFiles implements StateLedger.Store {
@@ -20,9 +21,32 @@ final class InventoryFiles implements StateLedger.Store {
     /// Of all inventories together.
     private static final long MAX_TOTAL = 64L << 20;
 
+    private record Signed(String author, long version, byte[] envelope)
+            implements SignedRecords.Entry<String, String, Signed> {
+        Signed(Inventory inventory, byte[] envelope) {
+            this(inventory.peer(), inventory.version(), envelope);
+        }
+
+        @Override
+        public String key() {
+            return author;
+        }
+
+        @Override
+        public boolean covers(Signed other) {
+            return version >= other.version;
+        }
+
+        @Override
+        public long size() {
+            return envelope.length;
+        }
+    }
+
     private final Path directory;
     private final Envelopes envelopes;
-    private final Map<String, byte[]> signed = new HashMap<>();
+    private final SignedRecords<String, String, Signed> signed =
+            new SignedRecords<String, String, Signed>().limitBytes(MAX_TOTAL);
 
     InventoryFiles(Path directory, Envelopes envelopes) {
         this.directory = directory;
@@ -36,7 +60,7 @@ final class InventoryFiles implements StateLedger.Store {
             byte[] envelope = Files.readAllBytes(file);
             try {
                 Inventory inventory = open(envelope);
-                signed.put(inventory.peer(), envelope);
+                signed.put(new Signed(inventory, envelope));
                 all.add(inventory);
             } catch (IllegalArgumentException e) {
                 LOG.log(Level.WARNING, "{0} is damaged, and is fetched again: {1}", file, e.getMessage());
@@ -64,19 +88,19 @@ final class InventoryFiles implements StateLedger.Store {
         return inventory;
     }
 
-    /// Stores another node's inventory as it was signed. Call it before the ledger takes the inventory.
+    /// Stores another node's inventory as it was signed, if it is newer. Call it before the ledger takes the inventory.
     synchronized void received(Inventory inventory, byte[] envelope) throws IOException {
         if (inventory.peer().equals(envelopes.self().toString())) {
             return;
         }
-        long others = signed.entrySet().stream()
-                .filter(one -> !one.getKey().equals(inventory.peer()))
-                .mapToLong(one -> one.getValue().length)
-                .sum();
-        if (others + envelope.length > MAX_TOTAL) {
+        var one = new Signed(inventory, envelope);
+        Verdict verdict = signed.check(one, SignedRecords.UNLIMITED);
+        if (verdict == Verdict.TOO_LARGE) {
             throw new IOException("the inventories of all nodes take more than %d MiB".formatted(MAX_TOTAL >> 20));
         }
-        store(inventory.peer(), envelope);
+        if (verdict == Verdict.NEW) {
+            store(one);
+        }
     }
 
     @Override
@@ -86,18 +110,22 @@ final class InventoryFiles implements StateLedger.Store {
             if (envelope.length > Inventory.MAX_BYTES) {
                 throw new IOException("This node has too many volumes and disks to list in 1 MiB. Remove unused ones.");
             }
-            store(inventory.peer(), envelope);
+            store(new Signed(inventory, envelope));
         }
     }
 
-    private void store(String peer, byte[] envelope) throws IOException {
+    private void store(Signed one) throws IOException {
         AtomicFiles.createFolders(directory);
-        AtomicFiles.write(directory.resolve(peer), envelope);
-        signed.put(peer, envelope);
+        AtomicFiles.write(directory.resolve(one.author), one.envelope);
+        signed.put(one);
     }
 
-    synchronized byte[] envelope(String peer) {
-        return signed.get(peer);
+    /// The envelopes that a node with these versions lacks.
+    synchronized List<byte[]> newerThan(Map<String, Long> versions) {
+        return signed.stream()
+                .filter(one -> one.version > versions.getOrDefault(one.author, -1L))
+                .map(Signed::envelope)
+                .toList();
     }
 
     synchronized void clear() throws IOException {

@@ -111,13 +111,11 @@ final class InventorySync implements ProtocolHandler, AutoCloseable {
 
     private void take(byte[] envelope) throws IOException {
         Inventory inventory = files.open(envelope);
-        boolean isOlder = ledger.inventories().stream()
-                .anyMatch(one -> one.peer().equals(inventory.peer()) && one.version() >= inventory.version());
         // The sender vouches for a node that has left, or whose membership has not arrived yet.
         boolean isBarred = identity.member(PeerId.parse(inventory.peer()))
                 .filter(member -> !member.revoked() && !LiveMember.takesPart(member))
                 .isPresent();
-        if (!isOlder && !isBarred) {
+        if (!isBarred) {
             files.received(inventory, envelope);
             ledger.merge(inventory);
         }
@@ -135,10 +133,8 @@ final class InventorySync implements ProtocolHandler, AutoCloseable {
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid request for inventories: " + e.getMessage(), e);
         }
-        for (Inventory one : ledger.inventories()) {
-            if (one.version() > known.getOrDefault(one.peer(), -1L)) {
-                Delimited.write(stream, files.envelope(one.peer()));
-            }
+        for (byte[] envelope : files.newerThan(known)) {
+            Delimited.write(stream, envelope);
         }
     }
 
