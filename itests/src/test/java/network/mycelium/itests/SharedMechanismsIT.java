@@ -88,4 +88,19 @@ class SharedMechanismsIT {
         assertThat(filesWith("put\\(\\s*Resource\\.PROCESSORS|Map\\.of\\(\\s*Resource\\.PROCESSORS"))
                 .isEmpty();
     }
+
+    @Test
+    void each_module_that_gossips_records_stores_them_in_signed_records() throws IOException {
+        assertThat(filesWith("new AntiEntropy<"))
+                .containsExactlyInAnyOrder("LatentExchange", "MeshDriver", "Gossip", "AlertExchange");
+        assertThat(filesWith("new SignedRecords<"))
+                .contains("LatentRecords", "CardStore", "Pages", "AlertRecords", "InventoryFiles");
+    }
+
+    /// `ProcMetrics` exports every line of these files. `HostSensors` attributes CPU time to processes.
+    @Test
+    void one_class_probes_the_hosts_memory_load_and_gpus() throws IOException {
+        assertThat(filesWith("meminfo\"|\"MemTotal|proc/stat\"|getSystemLoadAverage|\"renderD"))
+                .containsExactlyInAnyOrder("HostProbe", "HostSensors", "ProcMetrics");
+    }
 }

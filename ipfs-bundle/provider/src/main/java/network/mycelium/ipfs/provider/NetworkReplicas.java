@@ -1,7 +1,6 @@
 package network.mycelium.ipfs.provider;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +37,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.Stores;
+import network.mycelium.support.host.HostProbe;
 import network.mycelium.trust.Trust;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -109,7 +109,7 @@ public final class NetworkReplicas implements Replicas, ContentCopies, DrainPart
                 config.layout().isBlank() ? strategy.layout() : named(Layout.class, config.layout()),
                 named(Threat.class, config.threat()),
                 TICK,
-                NetworkReplicas::load,
+                HostProbe::load,
                 config.storage_class().equals("off")
                         ? Optional.empty()
                         : Optional.of(StorageClass.parse(config.storage_class())));
@@ -128,11 +128,6 @@ public final class NetworkReplicas implements Replicas, ContentCopies, DrainPart
                                     List.of(kind.getEnumConstants())),
                     e);
         }
-    }
-
-    private static double load() {
-        var system = ManagementFactory.getOperatingSystemMXBean();
-        return Math.max(0, system.getSystemLoadAverage()) / system.getAvailableProcessors();
     }
 
     @Activate

@@ -6,6 +6,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /// Reads the host's CPUs, memory and GPUs. What may be reserved of them is in `node.resources`. Thread-safe.
@@ -19,6 +20,9 @@ public record HostProbe(Path root) {
     /// In bytes.
     public record Memory(long total, long available) {}
 
+    /// In ticks of all CPUs, since the boot.
+    public record CpuTime(long total, long busy) {}
+
     /// The CPUs that this process may use.
     public static int cpus() {
         return Runtime.getRuntime().availableProcessors();
@@ -27,6 +31,22 @@ public record HostProbe(Path root) {
     /// The load average of the last minute for each CPU; 0 if it is unknown.
     public static double load() {
         return Math.max(0, ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage()) / cpus();
+    }
+
+    /// @throws IOException if the host is not Linux
+    public CpuTime cpuTime() throws IOException {
+        String line = Files.readAllLines(root.resolve("proc/stat")).stream()
+                .filter(one -> one.startsWith("cpu "))
+                .findFirst()
+                .orElseThrow(() -> new IOException("/proc/stat has no line for all CPUs"));
+        // Further columns count guests, whose time is part of the first two.
+        long[] ticks = Arrays.stream(line.split(" +"))
+                .skip(1)
+                .limit(8)
+                .mapToLong(Long::parseLong)
+                .toArray();
+        long total = Arrays.stream(ticks).sum();
+        return new CpuTime(total, total - ticks[3] - ticks[4]);
     }
 
     /// The host's memory. What Linux does not report is the size of the heap.

@@ -25,6 +25,12 @@ class HostProbeTest {
     }
 
     @Test
+    void busy_time_leaves_out_idle_time_and_iowait_and_counts_guests_once() throws IOException {
+        HostProbe host = with("proc/stat", "cpu  1 2 4 8 16 32 64 128 256 512\ncpu0 1 1 1 1 1 1 1 1 1 1\n");
+        assertThat(host.cpuTime()).isEqualTo(new HostProbe.CpuTime(255, 231));
+    }
+
+    @Test
     void a_host_without_proc_has_the_memory_of_the_heap_and_no_gpus() throws IOException {
         var host = new HostProbe(root);
         long heap = Runtime.getRuntime().maxMemory();

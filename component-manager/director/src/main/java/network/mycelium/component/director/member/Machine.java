@@ -2,30 +2,27 @@ package network.mycelium.component.director.member;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.mycelium.component.Directive.Resources;
+import network.mycelium.support.host.HostProbe;
 
 /// The machine that this node runs on.
 public final class Machine {
-    private static final long KIB = 1024;
     private static final int THOUSANDTHS = 1000;
-    private static final String DISPLAY_CLASS = "0x03";
     /// Of its memory, a machine with less than this part available is pressed, until it has twice as much.
     private static final int PRESSED_PART = 16;
 
     private static final Pattern DEVICE = Pattern.compile("([a-z0-9][a-z0-9._-]{0,62})=([0-9]{1,4})");
 
-    private final int gpus = gpus(Path.of("/sys/bus/pci/devices"), Path.of("/dev"));
+    private final int gpus = gpus();
     private boolean pressed;
 
     public static Resources resources() {
-        return new Resources(memoryMiB("MemTotal:"), Runtime.getRuntime().availableProcessors());
+        return new Resources(memory().total() >> 20, HostProbe.cpus());
     }
 
     /// What it has for instances now. One thread at a time.
@@ -37,7 +34,7 @@ public final class Machine {
             return Offer.NONE;
         }
         Resources has = resources();
-        long available = memoryMiB("MemAvailable:");
+        long available = memory().available() >> 20;
         pressed = available < has.memoryMiB() / PRESSED_PART * (pressed ? 2 : 1);
         Map<String, Integer> all = new HashMap<>(Map.of("gpu", gpus));
         for (String device : devices) {
@@ -50,50 +47,20 @@ public final class Machine {
         return new Offer(has.memoryMiB() * Math.min(percent, 100) / 100, has.processors() * THOUSANDTHS, all, pressed);
     }
 
-    /// Display controllers that have a device node by which programs compute on them.
-    static int gpus(Path pci, Path dev) {
-        int cards = 0;
-        try (DirectoryStream<Path> all = Files.newDirectoryStream(pci)) {
-            for (Path one : all) {
-                if (Files.readString(one.resolve("class")).startsWith(DISPLAY_CLASS)) {
-                    cards++;
-                }
-            }
+    private static int gpus() {
+        try {
+            return HostProbe.LOCAL.gpuCards();
         } catch (IOException e) {
-            // A machine without PCI, or that does not show it: there are none then.
+            System.getLogger(Machine.class.getName()).log(Level.DEBUG, "the host does not show its GPUs: {0}", e);
             return 0;
         }
-        return Math.min(cards, count(dev.resolve("dri"), "renderD*") + count(dev, "nvidia[0-9]*"));
     }
 
-    private static int count(Path folder, String glob) {
-        int count = 0;
-        if (Files.isDirectory(folder)) {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(folder, glob)) {
-                for (Path one : all) {
-                    count += Files.exists(one) ? 1 : 0;
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+    private static HostProbe.Memory memory() {
+        try {
+            return HostProbe.LOCAL.memory();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        return count;
-    }
-
-    /// From Linux's `/proc`; elsewhere what this process may take.
-    private static long memoryMiB(String line) {
-        Path file = Path.of("/proc/meminfo");
-        if (Files.exists(file)) {
-            try {
-                for (String one : Files.readAllLines(file)) {
-                    if (one.startsWith(line)) {
-                        return Long.parseLong(one.replaceAll("[^0-9]", "")) / KIB;
-                    }
-                }
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-        return Runtime.getRuntime().maxMemory() / KIB / KIB;
     }
 }

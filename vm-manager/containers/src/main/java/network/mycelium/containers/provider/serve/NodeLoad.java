@@ -1,12 +1,12 @@
 package network.mycelium.containers.provider.serve;
 
-import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import network.mycelium.component.Director.NodeReport;
 import network.mycelium.node.status.StatusLine;
+import network.mycelium.support.host.HostProbe;
 import org.osgi.service.component.annotations.Component;
 
 /// Publishes this node's CPU load to all members, for endpoints that select by load.
@@ -40,8 +40,7 @@ public final class NodeLoad implements StatusLine {
 
     /// Of the last minute, from 0 to 1.
     private static double measured() {
-        var system = ManagementFactory.getOperatingSystemMXBean();
-        return Math.clamp(system.getSystemLoadAverage() / system.getAvailableProcessors(), 0, 1);
+        return Math.min(HostProbe.load(), 1);
     }
 
     /// What is told after something else was.

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import network.mycelium.component.Architectures;
 import network.mycelium.kubernetes.core.object.JsonObject;
 import network.mycelium.kubernetes.core.object.Kind;
 
@@ -99,7 +100,7 @@ final class Discovery {
     }
 
     static JsonObject version() {
-        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
+        String architecture = Architectures.here();
         return object(
                 "major", "1",
                 "minor", "34",

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.List;
+import network.mycelium.support.host.HostProbe;
 import org.osgi.framework.BundleContext;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
@@ -26,7 +27,7 @@ public final class MachineResources {
 
     @Activate
     public MachineResources(BundleContext context, ResourcesConfig config) {
-        this.machine = new Machine(Path.of("/"), Path.of(context.getProperty("mycelium.home")));
+        this.machine = new Machine(HostProbe.LOCAL, Path.of(context.getProperty("mycelium.home")));
         this.ledger = new Ledger(totals(config));
     }
 
@@ -44,8 +45,8 @@ public final class MachineResources {
         return new Totals(
                 config.memory_bytes() >= 0 ? config.memory_bytes() : found("memory", machine::memory, 0L),
                 config.disk_bytes() >= 0 ? config.disk_bytes() : found("disk", machine::disk, 0L),
-                1000L * cpus(config, Runtime.getRuntime().availableProcessors()),
-                auto ? found("gpus", machine::gpus, List.of()) : List.of(config.gpus()));
+                1000L * cpus(config, HostProbe.cpus()),
+                auto ? found("gpus", machine.host()::gpuDevices, List.of()) : List.of(config.gpus()));
     }
 
     /// `cpus` overrides its older name, `processors`.

@@ -12,6 +12,7 @@ import network.mycelium.node.resources.Reservation;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources.Usage;
 import network.mycelium.node.resources.ResourcesException;
+import network.mycelium.support.host.HostProbe;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,7 +109,7 @@ class BundleResourcesTest {
         long heap = Runtime.getRuntime().maxMemory();
         Files.createDirectories(root.resolve("proc"));
         Files.writeString(root.resolve("proc/meminfo"), "MemTotal:       67108864 kB\nMemFree: 1 kB\n");
-        var machine = new Machine(root, root);
+        var machine = new Machine(new HostProbe(root), root);
         assertThat(machine.memory()).isEqualTo(48 * GIB - heap);
         Files.createDirectories(root.resolve("sys/fs/cgroup"));
         Files.writeString(root.resolve("sys/fs/cgroup/memory.max"), "max\n");
@@ -116,13 +117,13 @@ class BundleResourcesTest {
         Files.writeString(root.resolve("sys/fs/cgroup/memory.max"), Long.toString(32 * GIB));
         assertThat(machine.memory()).isEqualTo(24 * GIB - heap);
 
-        assertThat(machine.gpus()).isEmpty();
+        assertThat(machine.host().gpuDevices()).isEmpty();
         Files.createDirectories(root.resolve("dev/dri"));
         Files.createFile(root.resolve("dev/dri/renderD128"));
-        assertThat(machine.gpus()).containsExactly(root + "/dev/dri/renderD128");
+        assertThat(machine.host().gpuDevices()).containsExactly(root + "/dev/dri/renderD128");
         Files.createFile(root.resolve("dev/nvidia0"));
         Files.createFile(root.resolve("dev/nvidiactl"));
-        assertThat(machine.gpus()).containsExactly(root + "/dev/nvidia0");
+        assertThat(machine.host().gpuDevices()).containsExactly(root + "/dev/nvidia0");
         assertThat(machine.disk()).isPositive();
     }
 }

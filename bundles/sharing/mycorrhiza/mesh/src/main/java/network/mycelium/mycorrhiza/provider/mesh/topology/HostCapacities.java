@@ -8,14 +8,13 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import network.mycelium.mycorrhiza.mesh.NodeCard.Capacities;
 import network.mycelium.node.resources.Resource;
 import network.mycelium.node.resources.Resources.Usage;
+import network.mycelium.support.host.HostProbe;
 
 /// Detects what the host has and uses. A usage is the higher of the reserved share and the measured one. What the
 /// host does not reveal counts as unused or unknown. Thread-safe; calls block on the disk.
@@ -29,8 +28,7 @@ final class HostCapacities {
     private final Path directory;
     private final String storageType;
     private volatile long storageSpeed;
-    private long cpuTotal;
-    private long cpuIdle;
+    private HostProbe.CpuTime cpuTime = new HostProbe.CpuTime(0, 0);
     private long cpuReadAt = System.nanoTime() - CPU_WINDOW_NANOS;
     private double cpuUsage;
 
@@ -83,31 +81,16 @@ final class HostCapacities {
         if (System.nanoTime() - cpuReadAt < CPU_WINDOW_NANOS) {
             return cpuUsage;
         }
-        long[] ticks = numbers(Files.readAllLines(Path.of("/proc/stat")), "cpu ");
-        long total = Arrays.stream(ticks).limit(8).sum();
-        long idle = ticks[3] + ticks[4];
-        cpuUsage = share(total - cpuTotal - (idle - cpuIdle), total - cpuTotal);
-        cpuTotal = total;
-        cpuIdle = idle;
+        HostProbe.CpuTime time = HostProbe.LOCAL.cpuTime();
+        cpuUsage = share(time.busy() - cpuTime.busy(), time.total() - cpuTime.total());
+        cpuTime = time;
         cpuReadAt = System.nanoTime();
         return cpuUsage;
     }
 
     private static double memoryUsage() throws IOException {
-        List<String> lines = Files.readAllLines(Path.of("/proc/meminfo"));
-        long total = numbers(lines, "MemTotal:")[0];
-        return share(total - numbers(lines, "MemAvailable:")[0], total);
-    }
-
-    private static long[] numbers(List<String> lines, String start) throws IOException {
-        String line = lines.stream()
-                .filter(one -> one.startsWith(start))
-                .findFirst()
-                .orElseThrow(() -> new IOException("no line starts with " + start));
-        return Arrays.stream(line.split("\\D+"))
-                .filter(word -> !word.isEmpty())
-                .mapToLong(Long::parseLong)
-                .toArray();
+        HostProbe.Memory memory = HostProbe.LOCAL.memory();
+        return share(memory.total() - memory.available(), memory.total());
     }
 
     private double diskUsage() throws IOException {
