@@ -53,6 +53,15 @@ class CodecTest {
         return messages;
     }
 
+    private static Map<String, JournalRecord> journal() {
+        return Map.of(
+                "begun", new Begun(EPOCH, false),
+                "promised", new Promised(vote(0, NOTARISED)),
+                "received", new Received(FIRST),
+                "proven", new Proven(FINALIZATION),
+                "saved", new Saved(new Snapshot(NEXT, Optional.of(FINALIZATION), new byte[] {8, 9})));
+    }
+
     @Test
     void each_message_comes_back_as_it_was() {
         messages()
@@ -72,6 +81,12 @@ class CodecTest {
         vectors.put("hash", NEXT.hash().bytes());
         vectors.put("finalization", VoteCodec.encode(FINALIZATION));
         vectors.put("evidence", VoteCodec.encode(new Evidence(vote(1, FINAL), vote(1, Subject.nullify(3)))));
+        journal().forEach((name, record) -> {
+            List<byte[]> parts = JournalCodec.encode(record);
+            for (int i = 0; i < parts.size(); i++) {
+                vectors.put("journal-" + name + (i == 0 ? "" : "-state"), parts.get(i));
+            }
+        });
         VectorPage.check("consensus.md", vectors);
     }
 

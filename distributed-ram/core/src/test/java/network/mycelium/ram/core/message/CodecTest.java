@@ -3,14 +3,20 @@ package network.mycelium.ram.core.message;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.libp2p.core.keys.NodeKey;
+import network.mycelium.ram.core.epoch.Commit;
 import network.mycelium.ram.core.epoch.Part;
+import network.mycelium.ram.core.pair.Answer;
+import network.mycelium.ram.core.pair.Ask;
 import network.mycelium.ram.core.simulation.Bytes;
 import network.mycelium.schemas.Comparisons;
 import network.mycelium.schemas.RandomMessages;
 import network.mycelium.schemas.Schema;
+import network.mycelium.schemas.VectorPage;
 import network.mycelium.testing.Seeds;
 import network.mycelium.wire.ProtoReader;
 import org.junit.jupiter.api.Test;
@@ -46,6 +52,25 @@ class CodecTest {
         check("Reply", Codec::reply, Codec::encode);
         check("Piece", bytes -> PieceCodec.piece(bytes, bytes.length), CodecTest::encode);
         check("Content", bytes -> PieceCodec.content(bytes, bytes.length), CodecTest::encode);
+    }
+
+    /// Most values are defaults, which nodes write too.
+    @Test
+    void the_page_has_these_bytes() throws Exception {
+        var join = new Opening.Join(7, new byte[0]);
+        Map<String, byte[]> vectors = new LinkedHashMap<>();
+        vectors.put("begin", Codec.encode(new Opening.Begin("shop", 7, 1 << 20, new byte[0], new byte[] {1})));
+        vectors.put("join", Codec.encode(join));
+        vectors.put("questions", Codec.encode(new Opening.Questions(7)));
+        vectors.put("relay", Codec.encode(new Opening.Relay(new NodeKey(new byte[NodeKey.SEED_SIZE]).peerId(), join)));
+        vectors.put("begun", Codec.begun(""));
+        vectors.put("ask", Codec.encode(new Ask(0, Ask.Wish.NOTHING)));
+        vectors.put("answer", Codec.encode(new Answer(0, Answer.Standing.TOGETHER)));
+        vectors.put("received", Codec.encode(new Reply.Received(0, 0)));
+        vectors.put("commit", Codec.encode(new Reply.Commit(new Commit(0, new byte[] {1}))));
+        vectors.put("failure", Codec.encode(new Reply.Failure("lost")));
+        vectors.put("checked", Codec.encode(new Reply.Checked(0)));
+        VectorPage.check("ram.md", vectors);
     }
 
     private static byte[] peer(Random chance) {
