@@ -1,8 +1,11 @@
 package network.mycelium.federation.core;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+import static network.mycelium.support.protobuf.ProtoValues.nonNegative;
+
 import java.time.Instant;
 import java.util.List;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// One network's half of an agreement: the body of its statement of the kind [#KIND], whose key is the partner's ID.
 ///
@@ -101,38 +104,47 @@ public record Agreement(
     }
 
     public byte[] toBytes() {
-        var out = new ProtoWriter()
-                .varint(1, Versions.CURRENT)
-                .bytes(2, own.toBytes())
-                .text(3, partner)
-                .text(4, name)
-                .text(5, nonce);
-        partnerBridges.forEach(bridge -> out.bytes(6, bridge.toBytes()));
-        out.text(7, terms.text())
-                .bytes(8, limits.toBytes())
-                .varint(9, expires.toEpochMilli())
-                .varint(10, epoch)
-                .varint(11, revoked ? 1 : 0);
-        usedNonces.forEach(used -> out.text(12, used));
-        return out.varint(13, revised.toEpochMilli()).toBytes();
+        return toWire().toByteArray();
+    }
+
+    Wire.Agreement toWire() {
+        return Wire.Agreement.newBuilder()
+                .setVersion(Versions.CURRENT)
+                .setOwn(own.toWire())
+                .setPartner(partner)
+                .setName(name)
+                .setNonce(nonce)
+                .addAllPartnerBridges(
+                        partnerBridges.stream().map(BridgeEntry::toWire).toList())
+                .setTerms(terms.text())
+                .setLimits(limits.toWire())
+                .setExpires(expires.toEpochMilli())
+                .setEpoch(epoch)
+                .setRevoked(revoked)
+                .addAllUsedNonces(usedNonces)
+                .setRevised(revised.toEpochMilli())
+                .build();
     }
 
     /// @throws IllegalArgumentException if the bytes are malformed, or of another version
     public static Agreement parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        Versions.require("agreement", in.integer(1));
+        return from(Parsers.AGREEMENT.parse(bytes));
+    }
+
+    static Agreement from(Wire.Agreement in) {
+        Versions.require("agreement", in.getVersion());
         return new Agreement(
-                Side.parse(in.bytes(2)),
-                in.text(3),
-                in.text(4),
-                in.text(5),
-                in.list(6, BridgeEntry.MAX, BridgeEntry::parse),
-                new Terms(in.text(7)),
-                Limits.parse(in.bytes(8)),
-                Instant.ofEpochMilli(in.number(9, MAX_MILLIS)),
-                in.integer(10),
-                in.flag(11),
-                in.texts(12, MAX_USED_NONCES),
-                Instant.ofEpochMilli(in.number(13, MAX_MILLIS)));
+                Side.from(in.getOwn()),
+                in.getPartner(),
+                in.getName(),
+                in.getNonce(),
+                in.getPartnerBridgesList().stream().map(BridgeEntry::from).toList(),
+                new Terms(in.getTerms()),
+                Limits.from(in.getLimits()),
+                Instant.ofEpochMilli(bounded("expiry", in.getExpires(), MAX_MILLIS)),
+                nonNegative("epoch", in.getEpoch()),
+                in.getRevoked(),
+                in.getUsedNoncesList(),
+                Instant.ofEpochMilli(bounded("revision", in.getRevised(), MAX_MILLIS)));
     }
 }

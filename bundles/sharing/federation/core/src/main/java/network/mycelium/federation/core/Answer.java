@@ -1,6 +1,7 @@
 package network.mycelium.federation.core;
 
-import network.mycelium.wire.ProtoWriter;
+import com.google.protobuf.ByteString;
+import network.mycelium.federation.core.proto.Wire;
 
 /// The accepting network's response to an offer. It grants nothing.
 ///
@@ -12,17 +13,18 @@ public record Answer(byte[] offer, Side side, String networkName) {
     }
 
     public byte[] toBytes() {
-        return new ProtoWriter()
-                .varint(1, Versions.CURRENT)
-                .bytes(2, offer)
-                .bytes(3, side.toBytes())
-                .text(4, networkName)
-                .toBytes();
+        return Wire.Answer.newBuilder()
+                .setVersion(Versions.CURRENT)
+                .setOffer(ByteString.copyFrom(offer))
+                .setSide(side.toWire())
+                .setNetworkName(networkName)
+                .build()
+                .toByteArray();
     }
 
     public static Answer parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        Versions.require("answer", in.integer(1));
-        return new Answer(in.bytes(2), Side.parse(in.bytes(3)), in.text(4));
+        Wire.Answer in = Parsers.ANSWER.parse(bytes);
+        Versions.require("answer", in.getVersion());
+        return new Answer(in.getOffer().toByteArray(), Side.from(in.getSide()), in.getNetworkName());
     }
 }

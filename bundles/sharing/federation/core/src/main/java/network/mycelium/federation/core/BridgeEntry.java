@@ -1,9 +1,10 @@
 package network.mycelium.federation.core;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.wire.ProtoWriter;
 
 /// A bridge of a network.
 ///
@@ -21,18 +22,23 @@ public record BridgeEntry(PeerId member, PeerId key, List<Multiaddr> addresses) 
         addresses = addresses.stream().limit(MAX_ADDRESSES).toList();
     }
 
-    public byte[] toBytes() {
-        var out = new ProtoWriter().bytes(1, member.bytes()).bytes(2, key.bytes());
-        addresses.forEach(address -> out.bytes(3, address.bytes()));
-        return out.toBytes();
+    public Wire.BridgeEntry toWire() {
+        var out = Wire.BridgeEntry.newBuilder()
+                .setMember(ByteString.copyFrom(member.bytes()))
+                .setKey(ByteString.copyFrom(key.bytes()));
+        addresses.forEach(address -> out.addAddresses(ByteString.copyFrom(address.bytes())));
+        return out.build();
     }
 
-    public static BridgeEntry parse(byte[] bytes) {
-        if (bytes.length > MAX_BYTES) {
+    public static BridgeEntry from(Wire.BridgeEntry in) {
+        if (in.getSerializedSize() > MAX_BYTES) {
             throw new IllegalArgumentException("A bridge's entry exceeds %d bytes".formatted(MAX_BYTES));
         }
-        var in = new WireMessage(bytes);
         return new BridgeEntry(
-                PeerId.parse(in.bytes(1)), PeerId.parse(in.bytes(2)), in.list(3, MAX_ADDRESSES, Multiaddr::parse));
+                PeerId.parse(in.getMember().toByteArray()),
+                PeerId.parse(in.getKey().toByteArray()),
+                in.getAddressesList().stream()
+                        .map(address -> Multiaddr.parse(address.toByteArray()))
+                        .toList());
     }
 }

@@ -1,7 +1,6 @@
 package network.mycelium.federation.core;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import network.mycelium.libp2p.multiformats.Cid;
 
@@ -61,10 +60,6 @@ public record Export(Kind kind, String name) {
             case NAMESPACE -> name.equals(service.substring(service.indexOf('.') + 1));
             case CID -> false;
         };
-    }
-
-    static List<Export> read(WireMessage message, int field) {
-        return message.texts(field, MAX).stream().map(Export::parse).toList();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package network.mycelium.federation.core;
 
+import static network.mycelium.support.protobuf.ProtoValues.constant;
+
 import java.util.List;
 import java.util.Locale;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// How open a network is: the body of the statement of the kind [Agreement#KIND] with the key [#KEY].
 ///
@@ -43,13 +45,15 @@ public record Isolation(Mode mode, List<Export> exports) {
     }
 
     public byte[] toBytes() {
-        var out = new ProtoWriter().varint(1, mode.ordinal());
-        exports.forEach(export -> out.text(2, export.toString()));
-        return out.toBytes();
+        var out = Wire.Isolation.newBuilder().setModeValue(mode.ordinal());
+        exports.forEach(export -> out.addExports(export.toString()));
+        return out.build().toByteArray();
     }
 
     public static Isolation parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new Isolation(Mode.values()[(int) in.number(1, Mode.values().length - 1)], Export.read(in, 2));
+        Wire.Isolation in = Parsers.ISOLATION.parse(bytes);
+        return new Isolation(
+                constant("mode", Mode.values(), in.getModeValue()),
+                in.getExportsList().stream().map(Export::parse).toList());
     }
 }

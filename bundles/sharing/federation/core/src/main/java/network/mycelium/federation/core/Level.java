@@ -27,8 +27,4 @@ public enum Level {
     public String text() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
-
-    static Level read(WireMessage message, int field) {
-        return values()[(int) message.number(field, values().length - 1)];
-    }
 }

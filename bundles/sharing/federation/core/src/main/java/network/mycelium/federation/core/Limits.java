@@ -1,6 +1,8 @@
 package network.mycelium.federation.core;
 
-import network.mycelium.wire.ProtoWriter;
+import static network.mycelium.support.protobuf.ProtoValues.nonNegative;
+
+import network.mycelium.federation.core.proto.Wire;
 
 /// What an agreement may use of each of a network's bridges. Both limits apply to each direction.
 ///
@@ -17,12 +19,14 @@ public record Limits(int streams, long bytesPerSecond) {
         }
     }
 
-    byte[] toBytes() {
-        return new ProtoWriter().varint(1, streams).varint(2, bytesPerSecond).toBytes();
+    Wire.Limits toWire() {
+        return Wire.Limits.newBuilder()
+                .setStreams(streams)
+                .setBytesPerSecond(bytesPerSecond)
+                .build();
     }
 
-    static Limits parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new Limits(in.integer(1), in.number(2, Long.MAX_VALUE));
+    static Limits from(Wire.Limits in) {
+        return new Limits(in.getStreams(), nonNegative("bandwidth", in.getBytesPerSecond()));
     }
 }

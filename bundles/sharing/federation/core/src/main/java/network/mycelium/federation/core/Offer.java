@@ -1,8 +1,10 @@
 package network.mycelium.federation.core;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import java.time.Duration;
 import java.time.Instant;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// A network's proposal of an agreement. It grants nothing.
 ///
@@ -22,28 +24,29 @@ public record Offer(
     }
 
     public byte[] toBytes() {
-        return new ProtoWriter()
-                .varint(1, Versions.CURRENT)
-                .bytes(2, side.toBytes())
-                .text(3, networkName)
-                .text(4, nonce)
-                .text(5, terms.text())
-                .bytes(6, limits.toBytes())
-                .varint(7, life.toSeconds())
-                .varint(8, expires.toEpochMilli())
-                .toBytes();
+        return Wire.Offer.newBuilder()
+                .setVersion(Versions.CURRENT)
+                .setSide(side.toWire())
+                .setNetworkName(networkName)
+                .setNonce(nonce)
+                .setTerms(terms.text())
+                .setLimits(limits.toWire())
+                .setLifeSeconds(life.toSeconds())
+                .setExpires(expires.toEpochMilli())
+                .build()
+                .toByteArray();
     }
 
     public static Offer parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        Versions.require("offer", in.integer(1));
+        Wire.Offer in = Parsers.OFFER.parse(bytes);
+        Versions.require("offer", in.getVersion());
         return new Offer(
-                Side.parse(in.bytes(2)),
-                in.text(3),
-                in.text(4),
-                new Terms(in.text(5)),
-                Limits.parse(in.bytes(6)),
-                Duration.ofSeconds(in.number(7, MAX_LIFE.toSeconds())),
-                Instant.ofEpochMilli(in.number(8, Agreement.MAX_MILLIS)));
+                Side.from(in.getSide()),
+                in.getNetworkName(),
+                in.getNonce(),
+                new Terms(in.getTerms()),
+                Limits.from(in.getLimits()),
+                Duration.ofSeconds(bounded("life", in.getLifeSeconds(), MAX_LIFE.toSeconds())),
+                Instant.ofEpochMilli(bounded("expiry", in.getExpires(), Agreement.MAX_MILLIS)));
     }
 }

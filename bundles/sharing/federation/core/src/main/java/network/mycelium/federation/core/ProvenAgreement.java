@@ -1,7 +1,9 @@
 package network.mycelium.federation.core;
 
+import static network.mycelium.support.protobuf.ProtoValues.nonNegative;
+
 import java.util.Optional;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// The partner's half of an agreement, as a proof showed it. A bridge stores the newest, and refuses older ones.
 ///
@@ -35,15 +37,18 @@ public record ProvenAgreement(Agreement agreement, int charter) {
                 : Optional.of("the networks signed different terms");
     }
 
-    public byte[] toBytes() {
-        return new ProtoWriter()
-                .bytes(1, agreement.toBytes())
-                .varint(2, charter)
-                .toBytes();
+    public Wire.ProvenAgreement toWire() {
+        return Wire.ProvenAgreement.newBuilder()
+                .setAgreement(agreement.toWire())
+                .setCharter(charter)
+                .build();
     }
 
     public static ProvenAgreement parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new ProvenAgreement(Agreement.parse(in.bytes(1)), in.integer(2));
+        return from(Parsers.PROVEN_AGREEMENT.parse(bytes));
+    }
+
+    public static ProvenAgreement from(Wire.ProvenAgreement in) {
+        return new ProvenAgreement(Agreement.from(in.getAgreement()), nonNegative("charter", in.getCharter()));
     }
 }

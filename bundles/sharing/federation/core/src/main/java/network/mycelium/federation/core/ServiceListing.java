@@ -3,7 +3,7 @@ package network.mycelium.federation.core;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// What another network learns of an exported service.
 ///
@@ -65,34 +65,31 @@ public record ServiceListing(String service, List<Port> ports, boolean ready) {
         return new ServiceListing(service, ports, ready && reachable);
     }
 
-    public static byte[] encodeAll(List<ServiceListing> all) {
-        var out = new ProtoWriter();
-        all.forEach(listing -> out.bytes(1, listing.toBytes()));
-        return out.toBytes();
+    public static Wire.ServiceListings toWire(List<ServiceListing> all) {
+        var out = Wire.ServiceListings.newBuilder();
+        for (ServiceListing listing : all) {
+            var service = out.addServicesBuilder().setService(listing.service).setReady(listing.ready);
+            listing.ports.forEach(port -> service.addPortsBuilder()
+                    .setName(port.name)
+                    .setNumber(port.number)
+                    .setUdp(port.udp));
+        }
+        return out.build();
     }
 
     public static List<ServiceListing> parseAll(byte[] bytes) {
-        return bounded(new WireMessage(bytes).list(1, MAX, ServiceListing::parse));
+        return from(Parsers.SERVICE_LISTINGS.parse(bytes));
     }
 
-    public byte[] toBytes() {
-        var out = new ProtoWriter().text(1, service);
-        for (Port port : ports) {
-            out.message(
-                    2,
-                    new ProtoWriter()
-                            .text(1, port.name())
-                            .varint(2, port.number())
-                            .varint(3, port.udp() ? 1 : 0));
-        }
-        return out.varint(3, ready ? 1 : 0).toBytes();
+    public static List<ServiceListing> from(Wire.ServiceListings in) {
+        return bounded(
+                in.getServicesList().stream().map(ServiceListing::listing).toList());
     }
 
-    public static ServiceListing parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        List<Port> ports = in.list(2, MAX_PORTS, WireMessage::new).stream()
-                .map(port -> new Port(port.text(1), port.integer(2), port.flag(3)))
+    private static ServiceListing listing(Wire.ServiceListing in) {
+        List<Port> ports = in.getPortsList().stream()
+                .map(port -> new Port(port.getName(), port.getNumber(), port.getUdp()))
                 .toList();
-        return new ServiceListing(in.text(1), ports, in.flag(3));
+        return new ServiceListing(in.getService(), ports, in.getReady());
     }
 }

@@ -1,8 +1,10 @@
 package network.mycelium.federation.core;
 
+import static network.mycelium.support.protobuf.ProtoValues.constant;
+
 import java.util.List;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.wire.ProtoWriter;
 
 /// What one network brings to an agreement.
 ///
@@ -27,16 +29,18 @@ public record Side(String network, Level level, List<Export> exports, List<Bridg
         return bridges.stream().anyMatch(bridge -> bridge.key().equals(key));
     }
 
-    byte[] toBytes() {
-        var out = new ProtoWriter().text(1, network).varint(2, level.ordinal());
-        exports.forEach(export -> out.text(3, export.toString()));
-        bridges.forEach(bridge -> out.bytes(4, bridge.toBytes()));
-        return out.toBytes();
+    Wire.Side toWire() {
+        var out = Wire.Side.newBuilder().setNetwork(network).setLevelValue(level.ordinal());
+        exports.forEach(export -> out.addExports(export.toString()));
+        bridges.forEach(bridge -> out.addBridges(bridge.toWire()));
+        return out.build();
     }
 
-    static Side parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
+    static Side from(Wire.Side in) {
         return new Side(
-                in.text(1), Level.read(in, 2), Export.read(in, 3), in.list(4, BridgeEntry.MAX, BridgeEntry::parse));
+                in.getNetwork(),
+                constant("level", Level.values(), in.getLevelValue()),
+                in.getExportsList().stream().map(Export::parse).toList(),
+                in.getBridgesList().stream().map(BridgeEntry::from).toList());
     }
 }

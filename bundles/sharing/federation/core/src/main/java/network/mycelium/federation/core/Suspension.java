@@ -1,5 +1,8 @@
 package network.mycelium.federation.core;
 
+import static network.mycelium.support.protobuf.ProtoValues.nonNegative;
+
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.wire.ProtoWriter;
 
 /// Stops one epoch of an agreement: the body of a statement of the kind [#KIND], whose key is the partner's ID. One
@@ -11,12 +14,13 @@ public record Suspension(String nonce, int epoch) {
         Names.nonce(nonce);
     }
 
+    /// Written by hand, because suspensions are compared by their bytes.
     public byte[] toBytes() {
         return new ProtoWriter().text(1, nonce).varint(2, epoch).toBytes();
     }
 
     public static Suspension parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new Suspension(in.text(1), in.integer(2));
+        Wire.Suspension in = Parsers.SUSPENSION.parse(bytes);
+        return new Suspension(in.getNonce(), nonNegative("epoch", in.getEpoch()));
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Function;
+import network.mycelium.federation.core.proto.Wire;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,16 +24,17 @@ class EncodingTest {
             new Offer(side, "Acme", Samples.NONCE, new Terms("T"), Limits.DEFAULT, Duration.ofDays(90), Samples.END);
     private final ServiceListing listing =
             new ServiceListing("shop.default", List.of(new ServiceListing.Port("dns", 53, true)), true);
+    private final byte[] listings = ServiceListing.toWire(List.of(listing)).toByteArray();
     private final Isolation isolation = new Isolation(Isolation.Mode.PERMISSIVE, List.of(Export.parse("service/a")));
 
     @Test
     void documents_survive_their_encoding() {
         var proven = new ProvenAgreement(agreement.asRevoked().revisedAt(Samples.END), 3);
-        assertThat(ProvenAgreement.parse(proven.toBytes())).isEqualTo(proven);
+        assertThat(ProvenAgreement.parse(proven.toWire().toByteArray())).isEqualTo(proven);
         assertThat(Offer.parse(offer.toBytes())).isEqualTo(offer);
         assertThat(Answer.parse(new Answer(new byte[1], side, "B").toBytes()).side())
                 .isEqualTo(side);
-        assertThat(ServiceListing.parse(listing.toBytes())).isEqualTo(listing);
+        assertThat(ServiceListing.parseAll(listings)).containsExactly(listing);
         assertThat(Isolation.parse(isolation.toBytes())).isEqualTo(isolation);
         assertThat(Suspension.parse(agreement.suspension().toBytes())).isEqualTo(new Suspension(Samples.NONCE, 2));
     }
@@ -50,10 +52,14 @@ class EncodingTest {
     @Test
     void damaged_documents_are_parsed_or_refused_and_never_crash() {
         Map<byte[], Function<byte[], ?>> parsers = Map.of(
-                agreement.toBytes(), Agreement::parse,
-                offer.toBytes(), Offer::parse,
-                listing.toBytes(), ServiceListing::parse,
-                isolation.toBytes(), Isolation::parse);
+                agreement.toBytes(),
+                Agreement::parse,
+                offer.toBytes(),
+                Offer::parse,
+                listings,
+                ServiceListing::parseAll,
+                isolation.toBytes(),
+                Isolation::parse);
         parsers.forEach((bytes, parser) -> {
             var random = new Random(bytes.length);
             for (int round = 0; round < 1_000; round++) {
@@ -65,6 +71,33 @@ class EncodingTest {
                 }
             }
         });
+    }
+
+    @Test
+    void an_agreement_beyond_a_limit_is_refused() {
+        Wire.Agreement valid = agreement.toWire();
+        Wire.BridgeEntry bridge = valid.getPartnerBridges(0);
+        assertThat(List.of(
+                        valid.toBuilder().addAllPartnerBridges(Collections.nCopies(BridgeEntry.MAX, bridge)),
+                        valid.toBuilder()
+                                .setPartnerBridges(
+                                        0,
+                                        bridge.toBuilder()
+                                                .addAllAddresses(Collections.nCopies(
+                                                        BridgeEntry.MAX_ADDRESSES, bridge.getAddresses(0)))),
+                        valid.toBuilder()
+                                .addAllUsedNonces(Collections.nCopies(Agreement.MAX_USED_NONCES, Samples.NONCE)),
+                        valid.toBuilder()
+                                .setOwn(valid.getOwn().toBuilder()
+                                        .addAllExports(Collections.nCopies(Export.MAX, "service/a"))),
+                        valid.toBuilder().setOwn(valid.getOwn().toBuilder().setLevelValue(Level.values().length)),
+                        valid.toBuilder()
+                                .setLimits(valid.getLimits().toBuilder().setBytesPerSecond(-1)),
+                        valid.toBuilder().setExpires(Agreement.MAX_MILLIS + 1),
+                        valid.toBuilder().setRevised(-1),
+                        valid.toBuilder().setEpoch(-1)))
+                .allSatisfy(invalid -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> Agreement.parse(invalid.build().toByteArray())));
     }
 
     @Test

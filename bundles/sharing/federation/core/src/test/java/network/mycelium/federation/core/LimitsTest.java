@@ -25,6 +25,10 @@ class LimitsTest {
                 .toList();
     }
 
+    private static Side sent(Side side) {
+        return Answer.parse(new Answer(new byte[0], side, "").toBytes()).side();
+    }
+
     private static Arguments limit(String subject, int most, Function<Integer, ?> creation) {
         return Arguments.argumentSet(subject, most, creation);
     }
@@ -32,16 +36,12 @@ class LimitsTest {
     static Stream<Arguments> limits() {
         BridgeEntry bridge = SIDE.bridges().getFirst();
         return Stream.of(
-                limit("streams", 4_096, count -> Limits.parse(new Limits(count, 0).toBytes())),
-                limit(
-                        "exports",
-                        256,
-                        count -> Side.parse(new Side(A, Level.DISCOVERY, exports(count), List.of()).toBytes())),
+                limit("streams", 4_096, count -> Limits.from(new Limits(count, 0).toWire())),
+                limit("exports", 256, count -> sent(new Side(A, Level.DISCOVERY, exports(count), List.of()))),
                 limit(
                         "bridges",
                         8,
-                        count -> Side.parse(
-                                new Side(A, Level.DISCOVERY, List.of(), Collections.nCopies(count, bridge)).toBytes())),
+                        count -> sent(new Side(A, Level.DISCOVERY, List.of(), Collections.nCopies(count, bridge)))),
                 limit("revealed exports", 256, count -> new Isolation(Isolation.Mode.PERMISSIVE, exports(count))),
                 limit("two-byte characters of the terms", 4 << 10, count -> new Terms("é".repeat(count))),
                 limit("characters of a name", 63, count -> Export.parse("namespace/" + "a".repeat(count))),
@@ -71,7 +71,8 @@ class LimitsTest {
                 .mapToObj(i -> new ServiceListing("s%d.default".formatted(i), all, true))
                 .toList();
 
-        assertThat(ServiceListing.parseAll(ServiceListing.encodeAll(ServiceListing.merged(offered))))
+        assertThat(ServiceListing.parseAll(
+                        ServiceListing.toWire(ServiceListing.merged(offered)).toByteArray()))
                 .hasSize(listed)
                 .allSatisfy(listing -> assertThat(listing.ports()).hasSize(listedPorts));
     }

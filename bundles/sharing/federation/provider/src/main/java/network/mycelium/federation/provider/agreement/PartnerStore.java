@@ -45,7 +45,7 @@ public final class PartnerStore {
 
     public synchronized void put(String partner, ProvenAgreement proven) {
         proofs.put(partner, Optional.of(proven));
-        write(directory.resolve(partner + PROOF), proven.toBytes());
+        write(directory.resolve(partner + PROOF), proven.toWire().toByteArray());
     }
 
     synchronized boolean isSuspended(String partner, Suspension suspension) {

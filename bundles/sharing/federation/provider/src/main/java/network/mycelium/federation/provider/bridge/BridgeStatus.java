@@ -2,10 +2,8 @@ package network.mycelium.federation.provider.bridge;
 
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.BridgeEntry;
-import network.mycelium.federation.core.WireMessage;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// What a bridge reports to the members of its network.
 ///
@@ -15,14 +13,15 @@ public record BridgeStatus(BridgeEntry entry, List<LinkStatus> links) {
         return links.stream().filter(link -> link.network().equals(network)).findFirst();
     }
 
-    public byte[] toBytes() {
-        var out = new ProtoWriter().bytes(1, entry.toBytes());
-        links.forEach(link -> out.bytes(2, link.toBytes()));
-        return out.toBytes();
+    public Wire.BridgeStatus toWire() {
+        var out = Wire.BridgeStatus.newBuilder().setEntry(entry.toWire());
+        links.forEach(link -> out.addLinks(link.toWire()));
+        return out.build();
     }
 
-    public static BridgeStatus parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new BridgeStatus(BridgeEntry.parse(in.bytes(1)), in.list(2, 2 * Agreement.MAX, LinkStatus::parse));
+    public static BridgeStatus from(Wire.BridgeStatus in) {
+        return new BridgeStatus(
+                BridgeEntry.from(in.getEntry()),
+                in.getLinksList().stream().map(LinkStatus::from).toList());
     }
 }

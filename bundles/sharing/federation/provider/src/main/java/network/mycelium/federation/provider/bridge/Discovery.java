@@ -41,7 +41,7 @@ public final class Discovery {
             List<ServiceListing> listed =
                     services.orElseThrow(() -> new RefusedException("the network's isolation mode is not permissive"));
             Delimited.write(stream, Reply.OK.toBytes());
-            Delimited.write(stream, ServiceListing.encodeAll(listed));
+            Delimited.write(stream, ServiceListing.toWire(listed).toByteArray());
         } catch (RefusedException | UnavailableException e) {
             Delimited.write(stream, Reply.of(e).toBytes());
         }

@@ -6,8 +6,9 @@ import java.net.SocketTimeoutException;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.federation.core.BridgeEntry;
+import network.mycelium.federation.core.Parsers;
 import network.mycelium.federation.core.Versions;
-import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.federation.provider.stream.Frames;
 import network.mycelium.federation.provider.stream.RefusedException;
 import network.mycelium.federation.provider.stream.Reply;
@@ -17,7 +18,6 @@ import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.wire.Delimited;
-import network.mycelium.wire.ProtoWriter;
 import network.mycelium.wire.TimedInput;
 
 /// The start of a session: a greeting, then both proofs. A stranger learns nothing, and its work is bounded.
@@ -27,21 +27,6 @@ final class Handshake {
 
     private static final int MAX_GREETING = 256;
     static final String UNKNOWN = "no agreement is approved yet";
-
-    private record Greeting(int version, String from, String to) {
-        byte[] toBytes() {
-            return new ProtoWriter()
-                    .varint(1, version)
-                    .text(2, from)
-                    .text(3, to)
-                    .toBytes();
-        }
-
-        static Greeting parse(byte[] bytes) {
-            var in = new WireMessage(bytes);
-            return new Greeting(in.integer(1), in.text(2), in.text(3));
-        }
-    }
 
     private final BridgeContext context;
     private final Map<String, PartnerLink> links;
@@ -86,9 +71,11 @@ final class Handshake {
         try {
             InputStream in = input(stream);
             byte[] proof = link.news().proof();
-            Delimited.write(
-                    stream,
-                    new Greeting(Versions.CURRENT, context.node().network().id(), link.network).toBytes());
+            var greeting = Wire.Greeting.newBuilder()
+                    .setVersion(Versions.CURRENT)
+                    .setFrom(context.node().network().id())
+                    .setTo(link.network);
+            Delimited.write(stream, greeting.build().toByteArray());
             Reply.expect(in);
             Delimited.write(stream, proof);
             Reply.expect(in);
@@ -106,7 +93,7 @@ final class Handshake {
         byte[] proof;
         try (Strangers.Slot _ = strangers.admit(stream.peer())) {
             InputStream in = input(stream);
-            link = linkOf(Frames.read(in, MAX_GREETING, Greeting::parse), stream.peer());
+            link = linkOf(Frames.read(in, MAX_GREETING, Parsers.GREETING::parse), stream.peer());
             Delimited.write(stream, Reply.OK.toBytes());
             proof = link.news().proof();
             session = link.join(stream, false, proof, Delimited.read(in, MAX_PROOF));
@@ -125,13 +112,14 @@ final class Handshake {
         link.run(session);
     }
 
-    private PartnerLink linkOf(Greeting greeting, PeerId peer) throws IOException {
+    private PartnerLink linkOf(Wire.Greeting greeting, PeerId peer) throws IOException {
         try {
-            Versions.require("protocol", greeting.version());
+            Versions.require("protocol", greeting.getVersion());
         } catch (IllegalArgumentException e) {
             throw new UnavailableException(e.getMessage());
         }
-        PartnerLink link = greeting.to().equals(context.node().network().id()) ? links.get(greeting.from()) : null;
+        PartnerLink link =
+                greeting.getTo().equals(context.node().network().id()) ? links.get(greeting.getFrom()) : null;
         if (link == null) {
             throw new RefusedException(UNKNOWN);
         }

@@ -1,12 +1,13 @@
 package network.mycelium.federation.provider.bridge;
 
+import static network.mycelium.support.protobuf.ProtoValues.constant;
+
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.ProvenAgreement;
 import network.mycelium.federation.core.ServiceListing;
-import network.mycelium.federation.core.WireMessage;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.proto.Wire;
 
 /// One agreement on one bridge, as the members see it.
 ///
@@ -24,19 +25,20 @@ public record LinkStatus(
         REFUSED
     }
 
-    byte[] toBytes() {
-        var out = new ProtoWriter().text(1, network).varint(2, state.ordinal());
-        proven.ifPresent(half -> out.bytes(3, half.toBytes()));
-        return out.text(4, problem).bytes(5, ServiceListing.encodeAll(services)).toBytes();
+    Wire.LinkStatus toWire() {
+        var out = Wire.LinkStatus.newBuilder().setNetwork(network).setStateValue(state.ordinal());
+        proven.ifPresent(half -> out.setProven(half.toWire()));
+        return out.setProblem(problem)
+                .setServices(ServiceListing.toWire(services))
+                .build();
     }
 
-    static LinkStatus parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
+    static LinkStatus from(Wire.LinkStatus in) {
         return new LinkStatus(
-                Names.network(in.text(1)),
-                State.values()[(int) in.number(2, State.values().length - 1)],
-                in.list(3, 1, ProvenAgreement::parse).stream().findFirst(),
-                Names.printable(in.text(4)),
-                ServiceListing.parseAll(in.bytes(5)));
+                Names.network(in.getNetwork()),
+                constant("state", State.values(), in.getStateValue()),
+                in.hasProven() ? Optional.of(ProvenAgreement.from(in.getProven())) : Optional.empty(),
+                Names.printable(in.getProblem()),
+                ServiceListing.from(in.getServices()));
     }
 }

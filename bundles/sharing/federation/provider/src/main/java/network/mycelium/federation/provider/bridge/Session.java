@@ -1,5 +1,8 @@
 package network.mycelium.federation.provider.bridge;
 
+import static network.mycelium.support.protobuf.ProtoValues.nonNegative;
+
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -7,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import network.mycelium.federation.core.Parsers;
 import network.mycelium.federation.core.ServiceListing;
-import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.PeerId;
@@ -16,7 +20,6 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.wire.Delimited;
-import network.mycelium.wire.ProtoWriter;
 
 /// The control stream between two bridges after their handshake. It carries pings, service listings and new proofs.
 /// Thread-safe.
@@ -25,12 +28,6 @@ final class Session {
 
     /// What a bridge tells the partner.
     record News(byte[] proof, List<ServiceListing> services) {}
-
-    private static final int PING = 1;
-    private static final int PONG = 2;
-    private static final int SERVICES = 3;
-    private static final int PROOF = 4;
-    private static final int END = 5;
 
     final boolean outbound;
 
@@ -133,7 +130,7 @@ final class Session {
         sender.start();
         try {
             while (!isEnded()) {
-                receive(new WireMessage(Delimited.read(stream.input(), MAX_MESSAGE)));
+                receive(Parsers.SESSION_MESSAGE.parse(Delimited.read(stream.input(), MAX_MESSAGE)));
             }
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid message: " + e.getMessage(), e);
@@ -153,28 +150,28 @@ final class Session {
         stream.close();
     }
 
-    private void receive(WireMessage message) throws IOException {
+    private void receive(Wire.SessionMessage message) throws IOException {
         silence();
-        if (message.bytes(END).length > 0) {
-            throw Reply.parse(message.bytes(END)).failure();
+        if (message.hasEnd()) {
+            throw Reply.from(message.getEnd()).failure();
         }
-        long ping = message.number(PING, Long.MAX_VALUE);
+        long ping = nonNegative("ping", message.getPing());
         if (ping > 0) {
             unanswered.set(ping);
             sender.wake();
         }
-        long pong = message.number(PONG, Long.MAX_VALUE);
+        long pong = nonNegative("pong", message.getPong());
         if (pong > 0) {
             long sample = Math.clamp(age() - pong, 1, timing.dead().toNanos());
             roundTrip = roundTrip == 0 ? sample : (3 * roundTrip + sample) / 4;
         }
-        if (message.bytes(PROOF).length > 0) {
-            link.renewed(this, message.bytes(PROOF));
+        if (!message.getProof().isEmpty()) {
+            link.renewed(this, message.getProof().toByteArray());
         }
-        message.list(SERVICES, 1, ServiceListing::parseAll).forEach(listed -> {
-            services = listed;
+        if (message.hasServices()) {
+            services = ServiceListing.from(message.getServices());
             link.changed();
-        });
+        }
         if (!ready || failed) {
             ready = true;
             failed = false;
@@ -190,8 +187,8 @@ final class Session {
         Reply reason = end.get();
         try {
             if (reason != null) {
-                Delimited.write(
-                        stream, new ProtoWriter().bytes(END, reason.toBytes()).toBytes());
+                var last = Wire.SessionMessage.newBuilder().setEnd(reason.toWire());
+                Delimited.write(stream, last.build().toByteArray());
                 stream.close();
                 sender.cancel();
                 return;
@@ -208,24 +205,24 @@ final class Session {
     }
 
     private byte[] next() {
-        var out = new ProtoWriter();
+        var out = Wire.SessionMessage.newBuilder();
         if (pinged == 0 || age() - pinged >= timing.heartbeat().toNanos() / 2) {
             pinged = age();
-            out.varint(PING, pinged);
+            out.setPing(pinged);
         }
         long ping = unanswered.getAndSet(0);
         if (ping > 0) {
-            out.varint(PONG, ping);
+            out.setPong(ping);
         }
         News news = link.news();
         if (!sentServices.equals(Optional.of(news.services()))) {
             sentServices = Optional.of(news.services());
-            out.bytes(SERVICES, ServiceListing.encodeAll(news.services()));
+            out.setServices(ServiceListing.toWire(news.services()));
         }
         if (!Arrays.equals(sentProof, news.proof())) {
             sentProof = news.proof();
-            out.bytes(PROOF, sentProof);
+            out.setProof(ByteString.copyFrom(sentProof));
         }
-        return out.toBytes();
+        return out.build().toByteArray();
     }
 }

@@ -1,15 +1,16 @@
 package network.mycelium.federation.provider.content;
 
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.ipfs.ContentOrigin;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.wire.Delimited;
-import network.mycelium.wire.ProtoWriter;
 
 /// The importing end of a stream of the operation `blocks`. It sends binary CIDs, and receives one response for each.
 record BlockTransfer(BridgeStream stream) implements ContentOrigin.Transfer {
@@ -18,8 +19,9 @@ record BlockTransfer(BridgeStream stream) implements ContentOrigin.Transfer {
 
     /// @param block empty for one that is absent
     static byte[] response(Optional<byte[]> block) {
-        return block.map(data -> new ProtoWriter().varint(1, 1).bytes(2, data).toBytes())
-                .orElse(new byte[0]);
+        var out = Wire.BlockResponse.newBuilder();
+        block.ifPresent(data -> out.setFound(true).setData(ByteString.copyFrom(data)));
+        return out.build().toByteArray();
     }
 
     @Override
@@ -31,9 +33,9 @@ record BlockTransfer(BridgeStream stream) implements ContentOrigin.Transfer {
 
     @Override
     public Optional<byte[]> next() throws IOException {
-        var response = new WireMessage(stream.receive(MAX_RESPONSE));
         try {
-            return response.flag(1) ? Optional.of(response.bytes(2)) : Optional.empty();
+            Wire.BlockResponse response = Parsers.BLOCK_RESPONSE.parse(stream.receive(MAX_RESPONSE));
+            return response.getFound() ? Optional.of(response.getData().toByteArray()) : Optional.empty();
         } catch (IllegalArgumentException e) {
             throw new IOException("invalid response: " + e.getMessage(), e);
         }

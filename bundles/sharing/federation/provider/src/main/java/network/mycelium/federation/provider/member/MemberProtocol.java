@@ -1,12 +1,14 @@
 package network.mycelium.federation.provider.member;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.federation.core.Agreement;
-import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.federation.provider.bridge.BridgeStatus;
 import network.mycelium.federation.provider.stream.Frames;
 import network.mycelium.federation.provider.stream.Reply;
@@ -15,7 +17,6 @@ import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.wire.Delimited;
-import network.mycelium.wire.ProtoWriter;
 
 /// The protocol between a member and a bridge of its network. A stream starts with one request.
 final class MemberProtocol {
@@ -34,15 +35,15 @@ final class MemberProtocol {
     /// @param watch whether updates follow the status until the stream ends
     record Request(boolean watch, Optional<StreamRequest> open) {
         byte[] toBytes() {
-            var out = new ProtoWriter().varint(1, watch ? 1 : 0);
-            open.ifPresent(request -> out.bytes(2, request.toBytes()));
-            return out.toBytes();
+            var out = Wire.MemberRequest.newBuilder().setWatch(watch);
+            open.ifPresent(request -> out.setOpen(request.toWire()));
+            return out.build().toByteArray();
         }
 
         static Request parse(byte[] bytes) {
-            var in = new WireMessage(bytes);
+            Wire.MemberRequest in = Parsers.MEMBER_REQUEST.parse(bytes);
             return new Request(
-                    in.flag(1), in.list(2, 1, StreamRequest::parse).stream().findFirst());
+                    in.getWatch(), in.hasOpen() ? Optional.of(StreamRequest.from(in.getOpen())) : Optional.empty());
         }
     }
 
@@ -50,19 +51,21 @@ final class MemberProtocol {
     /// @param roundTrips see [Bridge#roundTrips]
     record Update(Optional<BridgeStatus> status, Map<String, Duration> roundTrips) {
         byte[] toBytes() {
-            var out = new ProtoWriter();
-            status.ifPresent(now -> out.bytes(1, now.toBytes()));
+            var out = Wire.MemberUpdate.newBuilder();
+            status.ifPresent(now -> out.setStatus(now.toWire()));
             roundTrips.forEach((network, time) ->
-                    out.message(2, new ProtoWriter().text(1, network).varint(2, time.toNanos())));
-            return out.toBytes();
+                    out.addRoundTripsBuilder().setNetwork(network).setNanoseconds(time.toNanos()));
+            return out.build().toByteArray();
         }
 
         static Update parse(byte[] bytes) {
-            var in = new WireMessage(bytes);
+            Wire.MemberUpdate in = Parsers.MEMBER_UPDATE.parse(bytes);
             Map<String, Duration> times = new HashMap<>();
-            in.list(2, 2 * Agreement.MAX, WireMessage::new)
-                    .forEach(time -> times.put(time.text(1), Duration.ofNanos(time.number(2, 1L << 40))));
-            return new Update(in.list(1, 1, BridgeStatus::parse).stream().findFirst(), times);
+            for (Wire.MemberUpdate.RoundTrip time : in.getRoundTripsList()) {
+                times.put(time.getNetwork(), Duration.ofNanos(bounded("round trip", time.getNanoseconds(), 1L << 40)));
+            }
+            return new Update(
+                    in.hasStatus() ? Optional.of(BridgeStatus.from(in.getStatus())) : Optional.empty(), times);
         }
     }
 

@@ -1,15 +1,17 @@
 package network.mycelium.federation.provider.move;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.wire.ProtoWriter;
 
 /// The move in progress, in `state/move`. The launcher sets that file aside with the former network's data.
 record MoveJournal(Path file) {
@@ -36,16 +38,16 @@ record MoveJournal(Path file) {
             return Optional.empty();
         }
         try {
-            var in = new WireMessage(Files.readAllBytes(file));
-            if (in.integer(1) != FORMAT) {
+            Wire.MoveJournal in = Parsers.MOVE_JOURNAL.parse(Files.readAllBytes(file));
+            if (in.getFormat() != FORMAT) {
                 throw new IllegalArgumentException("its format is not " + FORMAT);
             }
-            var request =
-                    new Request(in.text(3), in.text(4), in.flag(5), Duration.ofSeconds(in.number(6, MAX_SECONDS)));
-            Optional<Instant> maintenance = Optional.of(in.number(8, MAX_SECONDS))
-                    .filter(end -> end > 0)
-                    .map(Instant::ofEpochSecond);
-            return Optional.of(new Entry(PeerId.parse(in.text(2)), request, in.text(7), maintenance, in.flag(9)));
+            var deadline = Duration.ofSeconds(bounded("deadline", in.getDeadlineSeconds(), MAX_SECONDS));
+            var request = new Request(in.getTicket(), in.getName(), in.getForce(), deadline);
+            long until = bounded("end of maintenance", in.getEarlierMaintenanceUntil(), MAX_SECONDS);
+            Optional<Instant> maintenance = until == 0 ? Optional.empty() : Optional.of(Instant.ofEpochSecond(until));
+            return Optional.of(
+                    new Entry(PeerId.parse(in.getNode()), request, in.getArchive(), maintenance, in.getAdmitted()));
         } catch (IllegalArgumentException e) {
             throw new IOException("%s is damaged: %s".formatted(file, e.getMessage()), e);
         }
@@ -53,21 +55,18 @@ record MoveJournal(Path file) {
 
     void write(Entry entry) throws IOException {
         Request request = entry.request();
-        AtomicFiles.writePrivate(
-                file,
-                new ProtoWriter()
-                        .varint(1, FORMAT)
-                        .text(2, entry.node().toString())
-                        .text(3, request.ticket())
-                        .text(4, request.name())
-                        .varint(5, request.force() ? 1 : 0)
-                        .varint(6, Math.min(request.deadline().toSeconds(), MAX_SECONDS))
-                        .text(7, entry.archive())
-                        .varint(
-                                8,
-                                entry.maintenance().map(Instant::getEpochSecond).orElse(0L))
-                        .varint(9, entry.admitted() ? 1 : 0)
-                        .toBytes());
+        var out = Wire.MoveJournal.newBuilder()
+                .setFormat(FORMAT)
+                .setNode(entry.node().toString())
+                .setTicket(request.ticket())
+                .setName(request.name())
+                .setForce(request.force())
+                .setDeadlineSeconds(Math.min(request.deadline().toSeconds(), MAX_SECONDS))
+                .setArchive(entry.archive())
+                .setEarlierMaintenanceUntil(
+                        entry.maintenance().map(Instant::getEpochSecond).orElse(0L))
+                .setAdmitted(entry.admitted());
+        AtomicFiles.writePrivate(file, out.build().toByteArray());
     }
 
     void delete() throws IOException {

@@ -9,7 +9,9 @@ import java.util.function.Function;
 import network.mycelium.federation.core.Grant;
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.Operation;
-import network.mycelium.federation.core.WireMessage;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
+import network.mycelium.federation.core.proto.Wire.MoveResponse.Status;
 import network.mycelium.federation.provider.move.MoveJournal.Request;
 import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.federation.provider.stream.Bridges;
@@ -25,7 +27,6 @@ import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Sealing;
 import network.mycelium.node.command.Access;
 import network.mycelium.wire.MessageCodec;
-import network.mycelium.wire.ProtoWriter;
 import network.mycelium.wire.RequestResponse;
 
 /// Takes a ticket from a member of one network through the bridges to its issuer in another. The member signs the
@@ -40,12 +41,6 @@ record TicketRedemption(Host host, Envelopes envelopes, Sealing sealing, Network
     private static final MessageCodec<byte[]> BYTES =
             new MessageCodec<>(MAX_MESSAGE, Function.identity(), Function.identity());
 
-    /// The statuses of a response.
-    private static final int ADMITTED = 1;
-
-    private static final int REFUSED = 2;
-    private static final int UNAVAILABLE = 3;
-
     private static RequestResponse<byte[], byte[]> issuers() {
         return new RequestResponse<>(PROTOCOL, TIMEOUT, BYTES, BYTES);
     }
@@ -54,21 +49,22 @@ record TicketRedemption(Host host, Envelopes envelopes, Sealing sealing, Network
     ///
     /// @throws RefusedException if an agreement or the issuer refuses
     void request(Bridges bridges, TicketInfo ticket, Request request, boolean dryRun) throws IOException {
-        byte[] content = new ProtoWriter()
-                .text(1, request.ticket())
-                .text(2, request.name())
-                .varint(3, dryRun ? 1 : 0)
-                .toBytes();
+        byte[] content = Wire.MoveRequest.newBuilder()
+                .setTicket(request.ticket())
+                .setName(request.name())
+                .setDryRun(dryRun)
+                .build()
+                .toByteArray();
         byte[] encrypted = sealing.seal(ticket.issuer(), DOMAIN, NONE, envelopes.seal(DOMAIN, NONE, content));
         byte[] issuer = ticket.issuer().toString().getBytes(UTF_8);
         try (BridgeStream stream = bridges.open(ticket.network(), Operation.MIGRATE, issuer)) {
             stream.timeout(TIMEOUT.multipliedBy(2));
             stream.send(encrypted);
-            var response = new WireMessage(stream.receive(MAX_MESSAGE));
-            String reason = Names.printable(response.text(2));
-            switch (response.integer(1)) {
-                case ADMITTED -> {}
-                case REFUSED -> throw new RefusedException("The ticket is refused: %s.".formatted(reason));
+            Wire.MoveResponse response = Parsers.MOVE_RESPONSE.parse(stream.receive(MAX_MESSAGE));
+            String reason = Names.printable(response.getReason());
+            switch (response.getStatus()) {
+                case STATUS_ADMITTED -> {}
+                case STATUS_REFUSED -> throw new RefusedException("The ticket is refused: %s.".formatted(reason));
                 default -> throw new IOException("The ticket cannot be redeemed now: %s.".formatted(reason));
             }
         } catch (IllegalArgumentException e) {
@@ -103,7 +99,8 @@ record TicketRedemption(Host host, Envelopes envelopes, Sealing sealing, Network
             // The cause may name addresses of this network.
             System.getLogger(TicketRedemption.class.getName())
                     .log(System.Logger.Level.INFO, "a ticket did not reach {0}: {1}", issuer, e.getMessage());
-            return response(UNAVAILABLE, "its issuer is unreachable, or does not run the component federation");
+            return response(
+                    Status.STATUS_UNAVAILABLE, "its issuer is unreachable, or does not run the component federation");
         }
     }
 
@@ -119,18 +116,24 @@ record TicketRedemption(Host host, Envelopes envelopes, Sealing sealing, Network
     private byte[] redeem(byte[] encrypted) {
         try {
             Envelopes.Opened signed = envelopes.open(DOMAIN, sealing.open(DOMAIN, NONE, encrypted));
-            var request = new WireMessage(signed.payload());
-            identity.redeem(request.text(1), signed.signer(), request.text(2), request.flag(3));
-            return response(ADMITTED, "");
+            Wire.MoveRequest request = Parsers.MOVE_REQUEST.parse(signed.payload());
+            identity.redeem(request.getTicket(), signed.signer(), request.getName(), request.getDryRun());
+            return response(Status.STATUS_ADMITTED, "");
         } catch (IllegalArgumentException e) {
-            return response(REFUSED, "the request is damaged or forged");
+            return response(Status.STATUS_REFUSED, "the request is damaged or forged");
         } catch (IdentityException e) {
             boolean isFinal = e.kind() == IdentityException.Kind.DENIED || e.kind() == IdentityException.Kind.INVALID;
-            return response(isFinal ? REFUSED : UNAVAILABLE, e.getMessage().replaceFirst("\\.$", ""));
+            return response(
+                    isFinal ? Status.STATUS_REFUSED : Status.STATUS_UNAVAILABLE,
+                    e.getMessage().replaceFirst("\\.$", ""));
         }
     }
 
-    private static byte[] response(int status, String reason) {
-        return new ProtoWriter().varint(1, status).text(2, reason).toBytes();
+    private static byte[] response(Status status, String reason) {
+        return Wire.MoveResponse.newBuilder()
+                .setStatus(status)
+                .setReason(reason)
+                .build()
+                .toByteArray();
     }
 }

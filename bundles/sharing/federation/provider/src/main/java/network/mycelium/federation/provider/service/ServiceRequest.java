@@ -1,8 +1,10 @@
 package network.mycelium.federation.provider.service;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import network.mycelium.federation.core.Names;
-import network.mycelium.federation.core.WireMessage;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
 
 /// The request of [Operation#SERVICE]. A [Reply] follows once a replica has accepted it, and then the payload.
 ///
@@ -13,15 +15,16 @@ public record ServiceRequest(String service, int port, boolean udp) {
     }
 
     public byte[] toBytes() {
-        return new ProtoWriter()
-                .text(1, service)
-                .varint(2, port)
-                .varint(3, udp ? 1 : 0)
-                .toBytes();
+        return Wire.ServiceRequest.newBuilder()
+                .setService(service)
+                .setPort(port)
+                .setUdp(udp)
+                .build()
+                .toByteArray();
     }
 
     static ServiceRequest parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new ServiceRequest(in.text(1), (int) in.number(2, 0xffff), in.flag(3));
+        Wire.ServiceRequest in = Parsers.SERVICE_REQUEST.parse(bytes);
+        return new ServiceRequest(in.getService(), (int) bounded("port", in.getPort(), 0xffff), in.getUdp());
     }
 }

@@ -1,10 +1,12 @@
 package network.mycelium.federation.provider.stream;
 
+import static network.mycelium.support.protobuf.ProtoValues.constant;
+
 import java.io.IOException;
 import java.io.InputStream;
 import network.mycelium.federation.core.Names;
-import network.mycelium.federation.core.WireMessage;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
 
 /// Whether a request is admitted.
 ///
@@ -47,11 +49,21 @@ public record Reply(Code code, String reason) {
     }
 
     public byte[] toBytes() {
-        return new ProtoWriter().varint(1, code.ordinal()).text(2, reason).toBytes();
+        return toWire().toByteArray();
+    }
+
+    public Wire.Reply toWire() {
+        return Wire.Reply.newBuilder()
+                .setCodeValue(code.ordinal())
+                .setReason(reason)
+                .build();
     }
 
     public static Reply parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new Reply(Code.values()[(int) in.number(1, Code.values().length - 1)], in.text(2));
+        return from(Parsers.REPLY.parse(bytes));
+    }
+
+    public static Reply from(Wire.Reply in) {
+        return new Reply(constant("code", Code.values(), in.getCodeValue()), in.getReason());
     }
 }

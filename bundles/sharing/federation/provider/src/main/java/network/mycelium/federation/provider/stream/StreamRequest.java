@@ -1,9 +1,10 @@
 package network.mycelium.federation.provider.stream;
 
+import com.google.protobuf.ByteString;
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.Operation;
-import network.mycelium.federation.core.WireMessage;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.federation.core.Parsers;
+import network.mycelium.federation.core.proto.Wire;
 
 /// Opens a stream of an operation.
 ///
@@ -26,15 +27,23 @@ public record StreamRequest(String network, String operation, byte[] payload) {
     }
 
     public byte[] toBytes() {
-        return new ProtoWriter()
-                .text(1, network)
-                .text(2, operation)
-                .bytes(3, payload)
-                .toBytes();
+        return toWire().toByteArray();
+    }
+
+    public Wire.StreamRequest toWire() {
+        return Wire.StreamRequest.newBuilder()
+                .setNetwork(network)
+                .setOperation(operation)
+                .setPayload(ByteString.copyFrom(payload))
+                .build();
     }
 
     public static StreamRequest parse(byte[] bytes) {
-        var in = new WireMessage(bytes);
-        return new StreamRequest(in.text(1), in.text(2), in.bytes(3));
+        return from(Parsers.STREAM_REQUEST.parse(bytes));
+    }
+
+    public static StreamRequest from(Wire.StreamRequest in) {
+        return new StreamRequest(
+                in.getNetwork(), in.getOperation(), in.getPayload().toByteArray());
     }
 }
