@@ -12,6 +12,7 @@
     <dependency><groupId>network.mycelium</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>libp2p.core</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>identity.core</artifactId></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>simulation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>schemas</artifactId><scope>test</scope></dependency>
     <dependency><groupId>network.mycelium</groupId><artifactId>testing</artifactId><scope>test</scope></dependency>
@@ -20,6 +21,13 @@
     <plugins>
       <!-- What validators order in tests, and how some of them lie, for tests on real nodes too. -->
       <plugin><artifactId>maven-jar-plugin</artifactId><executions><execution><id>tests</id><goals><goal>test-jar</goal></goals></execution></executions></plugin>
+      <plugin>
+        <groupId>io.github.ascopes</groupId>
+        <artifactId>protobuf-maven-plugin</artifactId>
+        <configuration>
+          <includes><include>mycelium/bft/v1/simplex.proto</include></includes>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
   <profiles>

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import network.mycelium.bft.core.message.JournalRecord.Promised;
 import network.mycelium.bft.core.message.JournalRecord.Proven;
 import network.mycelium.bft.core.message.JournalRecord.Received;
 import network.mycelium.bft.core.message.JournalRecord.Saved;
+import network.mycelium.bft.core.proto.Wire;
 import network.mycelium.bft.core.vote.Certificate;
 import network.mycelium.bft.core.vote.Evidence;
 import network.mycelium.bft.core.vote.Kind;
@@ -134,6 +136,43 @@ class CodecTest {
         Comparisons.check(SCHEMA.message("Message"), messages, random, MessageCodec::decode, MessageCodec::encode);
         Comparisons.check(SCHEMA.message("Certificate"), messages, random, VoteCodec::certificate, VoteCodec::encode);
         Comparisons.check(SCHEMA.message("Evidence"), messages, random, VoteCodec::evidence, VoteCodec::encode);
+    }
+
+    @Test
+    void a_message_with_a_missing_or_excessive_part_is_rejected() {
+        Wire.Block block = VoteCodec.toWire(NEXT);
+        Wire.Certificate certificate = VoteCodec.toWire(FINALIZATION);
+        Wire.Signature signature = certificate.getSignature(0);
+        var valid = Wire.Decided.newBuilder().addBlock(block).setCertificate(certificate);
+        Map.of(
+                        valid.clone().clearCertificate(), "lacks its certificate",
+                        valid.clone().addBlock(block.toBuilder().clearRoot()), "lacks its block",
+                        valid.clone().addBlock(block.toBuilder().setHeight(-1)), "Invalid height",
+                        valid.clone().addAllBlock(Collections.nCopies(1 << 18, Wire.Block.getDefaultInstance())),
+                                "too many values",
+                        valid.clone()
+                                        .setCertificate(certificate.toBuilder()
+                                                .addAllSignature(Collections.nCopies(1_000, signature))),
+                                "too many values",
+                        valid.clone()
+                                        .setCertificate(certificate.toBuilder()
+                                                .addSignature(
+                                                        signature.toBuilder().setSigner(1_000))),
+                                "Invalid validator",
+                        valid.clone()
+                                        .setCertificate(certificate.toBuilder()
+                                                .addSignature(
+                                                        signature.toBuilder().clearSignature())),
+                                "64 bytes")
+                .forEach((decided, reason) -> {
+                    byte[] bytes = Wire.Message.newBuilder()
+                            .setDecided(decided)
+                            .build()
+                            .toByteArray();
+                    assertThatThrownBy(() -> MessageCodec.decode(bytes))
+                            .isInstanceOf(IllegalArgumentException.class)
+                            .hasMessageContaining(reason);
+                });
     }
 
     private static List<byte[]> log(JournalRecord... records) {
