@@ -1,226 +1,151 @@
 package network.mycelium.ram.core.message;
 
+import static network.mycelium.support.protobuf.ProtoValues.constant;
+
+import com.google.protobuf.ByteString;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.ram.core.epoch.Commit;
 import network.mycelium.ram.core.message.Opening.Begin;
 import network.mycelium.ram.core.message.Opening.Join;
 import network.mycelium.ram.core.message.Opening.Questions;
 import network.mycelium.ram.core.message.Opening.Relay;
 import network.mycelium.ram.core.message.Reply.Checked;
-import network.mycelium.ram.core.message.Reply.Commit;
 import network.mycelium.ram.core.message.Reply.Failure;
 import network.mycelium.ram.core.message.Reply.Received;
 import network.mycelium.ram.core.pair.Answer;
 import network.mycelium.ram.core.pair.Answer.Standing;
 import network.mycelium.ram.core.pair.Ask;
 import network.mycelium.ram.core.pair.Ask.Wish;
-import network.mycelium.wire.ProtoReader;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.ram.core.proto.Wire;
+import network.mycelium.support.protobuf.StrictParser;
 
 /// The small messages as bytes. What is read throws [IllegalArgumentException] if it is none.
 public final class Codec {
-    private static final byte[] NONE = {};
+    private static final StrictParser<Wire.Opening> OPENINGS =
+            new StrictParser<>(Wire.Opening.getDescriptor(), Wire.Opening.parser());
+    private static final StrictParser<Wire.Begun> BEGUN =
+            new StrictParser<>(Wire.Begun.getDescriptor(), Wire.Begun.parser());
+    private static final StrictParser<Wire.Ask> ASKS = new StrictParser<>(Wire.Ask.getDescriptor(), Wire.Ask.parser());
+    private static final StrictParser<Wire.Answer> ANSWERS =
+            new StrictParser<>(Wire.Answer.getDescriptor(), Wire.Answer.parser());
+    private static final StrictParser<Wire.Reply> REPLIES =
+            new StrictParser<>(Wire.Reply.getDescriptor(), Wire.Reply.parser());
 
     private Codec() {}
 
     public static byte[] encode(Opening opening) {
-        var out = new ProtoWriter();
+        var out = Wire.Opening.newBuilder();
         switch (opening) {
             case Begin m ->
-                out.message(
-                        1,
-                        new ProtoWriter()
-                                .text(1, m.guest())
-                                .varint(2, m.session())
-                                .varint(3, m.memory())
-                                .bytes(4, m.description())
-                                .bytes(5, m.key()));
-            case Join m -> out.message(2, join(m));
-            case Questions m -> out.message(3, new ProtoWriter().varint(1, m.session()));
+                out.getBeginBuilder()
+                        .setGuest(m.guest())
+                        .setSession(m.session())
+                        .setMemory(m.memory())
+                        .setDescription(ByteString.copyFrom(m.description()))
+                        .setKey(ByteString.copyFrom(m.key()));
+            case Join m -> out.setJoin(toWire(m));
+            case Questions m -> out.getQuestionsBuilder().setSession(m.session());
             case Relay m ->
-                out.message(4, new ProtoWriter().bytes(1, m.to().bytes()).message(2, join(m.join())));
+                out.getRelayBuilder().setTo(ByteString.copyFrom(m.to().bytes())).setJoin(toWire(m.join()));
         }
-        return out.toBytes();
+        return out.build().toByteArray();
     }
 
-    private static ProtoWriter join(Join join) {
-        return new ProtoWriter().varint(1, join.session()).bytes(2, join.salt());
+    private static Wire.Join.Builder toWire(Join join) {
+        return Wire.Join.newBuilder().setSession(join.session()).setSalt(ByteString.copyFrom(join.salt()));
     }
 
     public static Opening opening(byte[] message) {
-        return oneOf(new ProtoReader(message), (kind, in) -> switch (kind) {
-            case 1 -> begin(in.message());
-            case 2 -> join(in.message());
-            case 3 -> new Questions(numbers(in.message()).first());
-            case 4 -> relay(in.message());
-            default -> null;
-        });
+        Wire.Opening in = OPENINGS.parse(message);
+        return switch (in.getPurposeCase()) {
+            case BEGIN -> begin(in.getBegin());
+            case JOIN -> join(in.getJoin());
+            case QUESTIONS -> new Questions(in.getQuestions().getSession());
+            case RELAY -> relay(in.getRelay());
+            case PURPOSE_NOT_SET -> throw unknownType();
+        };
     }
 
-    private static Join join(ProtoReader in) {
-        long session = 0;
-        byte[] salt = NONE;
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> session = in.varint();
-                case 2 -> salt = in.bytes();
-                default -> {}
-            }
-        }
-        return new Join(session, salt);
+    private static Begin begin(Wire.Begin in) {
+        return new Begin(
+                in.getGuest(),
+                in.getSession(),
+                in.getMemory(),
+                in.getDescription().toByteArray(),
+                in.getKey().toByteArray());
     }
 
-    private static Relay relay(ProtoReader in) {
-        byte[] to = NONE;
-        var join = new Join(0, NONE);
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> to = in.bytes();
-                case 2 -> join = join(in.message());
-                default -> {}
-            }
-        }
-        return new Relay(PeerId.parse(to), join);
+    private static Join join(Wire.Join in) {
+        return new Join(in.getSession(), in.getSalt().toByteArray());
     }
 
-    private static Begin begin(ProtoReader in) {
-        String guest = "";
-        long session = 0;
-        long memory = 0;
-        byte[] description = NONE;
-        byte[] key = NONE;
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> guest = in.utf8();
-                case 2 -> session = in.varint();
-                case 3 -> memory = in.varint();
-                case 4 -> description = in.bytes();
-                case 5 -> key = in.bytes();
-                default -> {}
-            }
-        }
-        return new Begin(guest, session, memory, description, key);
+    private static Relay relay(Wire.Relay in) {
+        return new Relay(PeerId.parse(in.getTo().toByteArray()), join(in.getJoin()));
     }
 
     /// @param refusal empty if the copy is kept
     public static byte[] begun(String refusal) {
-        return new ProtoWriter().text(1, refusal).toBytes();
+        return Wire.Begun.newBuilder().setRefusal(refusal).build().toByteArray();
     }
 
     /// @return why the copy is not kept; empty if it is
     public static String refusal(byte[] message) {
-        var in = new ProtoReader(message);
-        String refusal = "";
-        for (int field; (field = in.next()) != 0; ) {
-            refusal = field == 1 ? in.utf8() : refusal;
-        }
-        return refusal;
+        return BEGUN.parse(message).getRefusal();
     }
 
     public static byte[] encode(Ask ask) {
-        return numbers(ask.number(), ask.wish().ordinal()).toBytes();
+        return Wire.Ask.newBuilder()
+                .setNumber(ask.number())
+                .setWishValue(ask.wish().ordinal())
+                .build()
+                .toByteArray();
     }
 
     public static Ask ask(byte[] message) {
-        Numbers read = numbers(new ProtoReader(message));
-        return new Ask(read.first(), value(Wish.values(), read.second()));
+        Wire.Ask in = ASKS.parse(message);
+        return new Ask(in.getNumber(), constant("wish", Wish.values(), in.getWishValue()));
     }
 
     public static byte[] encode(Answer answer) {
-        return numbers(answer.number(), answer.standing().ordinal()).toBytes();
+        return Wire.Answer.newBuilder()
+                .setNumber(answer.number())
+                .setStandingValue(answer.standing().ordinal())
+                .build()
+                .toByteArray();
     }
 
     public static Answer answer(byte[] message) {
-        Numbers read = numbers(new ProtoReader(message));
-        return new Answer(read.first(), value(Standing.values(), read.second()));
+        Wire.Answer in = ANSWERS.parse(message);
+        return new Answer(in.getNumber(), constant("standing", Standing.values(), in.getStandingValue()));
     }
 
     public static byte[] encode(Reply reply) {
-        return switch (reply) {
-            case Received m ->
-                new ProtoWriter().message(1, numbers(m.epoch(), m.number())).toBytes();
-            case Commit m ->
-                new ProtoWriter()
-                        .message(
-                                2,
-                                new ProtoWriter()
-                                        .varint(1, m.commit().epoch())
-                                        .bytes(2, m.commit().proof()))
-                        .toBytes();
-            case Failure m -> new ProtoWriter().text(3, m.why()).toBytes();
-            case Checked m -> new ProtoWriter().varint(4, m.number()).toBytes();
-        };
+        var out = Wire.Reply.newBuilder();
+        switch (reply) {
+            case Received m -> out.getReceivedBuilder().setEpoch(m.epoch()).setNumber(m.number());
+            case Reply.Commit(Commit m) ->
+                out.getCommitBuilder().setEpoch(m.epoch()).setProof(ByteString.copyFrom(m.proof()));
+            case Failure m -> out.setFailure(m.why());
+            case Checked m -> out.setChecked(m.number());
+        }
+        return out.build().toByteArray();
     }
 
     public static Reply reply(byte[] message) {
-        return oneOf(new ProtoReader(message), (kind, in) -> switch (kind) {
-            case 1 -> {
-                Numbers read = numbers(in.message());
-                yield new Received(read.first(), (int) read.second());
-            }
-            case 2 -> new Commit(commit(in.message()));
-            case 3 -> new Failure(in.utf8());
-            case 4 -> new Checked(in.varint());
-            default -> null;
-        });
+        Wire.Reply in = REPLIES.parse(message);
+        return switch (in.getKindCase()) {
+            case RECEIVED ->
+                new Received(in.getReceived().getEpoch(), in.getReceived().getNumber());
+            case COMMIT ->
+                new Reply.Commit(new Commit(
+                        in.getCommit().getEpoch(), in.getCommit().getProof().toByteArray()));
+            case FAILURE -> new Failure(in.getFailure());
+            case CHECKED -> new Checked(in.getChecked());
+            case KIND_NOT_SET -> throw unknownType();
+        };
     }
 
-    private static network.mycelium.ram.core.epoch.Commit commit(ProtoReader in) {
-        long epoch = 0;
-        byte[] proof = NONE;
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> epoch = in.varint();
-                case 2 -> proof = in.bytes();
-                default -> {}
-            }
-        }
-        return new network.mycelium.ram.core.epoch.Commit(epoch, proof);
-    }
-
-    /// Reads a field of a message that has one of them.
-    ///
-    /// @param <T> what it is
-    interface Field<T> {
-        /// @return null if the field is unknown
-        T read(int number, ProtoReader in);
-    }
-
-    /// The last known field counts.
-    static <T> T oneOf(ProtoReader in, Field<T> fields) {
-        T value = null;
-        for (int field; (field = in.next()) != 0; ) {
-            T read = fields.read(field, in);
-            value = read == null ? value : read;
-        }
-        if (value == null) {
-            throw new IllegalArgumentException("unknown message type");
-        }
-        return value;
-    }
-
-    private record Numbers(long first, long second) {}
-
-    private static ProtoWriter numbers(long first, long second) {
-        return new ProtoWriter().varint(1, first).varint(2, second & 0xffffffffL);
-    }
-
-    private static Numbers numbers(ProtoReader in) {
-        long first = 0;
-        long second = 0;
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> first = in.varint();
-                case 2 -> second = in.varint();
-                default -> {}
-            }
-        }
-        return new Numbers(first, second);
-    }
-
-    static <E> E value(E[] values, long number) {
-        if (number < 0 || number >= values.length) {
-            throw new IllegalArgumentException("a message has the unknown value " + number);
-        }
-        return values[(int) number];
+    static IllegalArgumentException unknownType() {
+        return new IllegalArgumentException("unknown message type");
     }
 }

@@ -1,5 +1,7 @@
 package network.mycelium.ram.core.message;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,8 +11,8 @@ import network.mycelium.ram.core.message.Content.Target;
 import network.mycelium.wire.ProtoReader;
 import network.mycelium.wire.ProtoWriter;
 
-/// The large messages as bytes, written into and read from a buffer that is used again. What is read throws
-/// [IllegalArgumentException] if it is none.
+/// The large messages as bytes, written into and read from a buffer that is used again, which generated
+/// classes would copy. What is read throws [IllegalArgumentException] if it is none.
 public final class PieceCodec {
     /// Bytes of a message with its length at most.
     public static final int MAX = 512 << 10;
@@ -72,12 +74,20 @@ public final class PieceCodec {
 
     /// @param message its first bytes are the message, without its length
     public static Piece piece(byte[] message, int length) {
-        return Codec.oneOf(new ProtoReader(message, 0, length), (kind, in) -> switch (kind) {
-            case 1 -> part(in.message());
-            case 2 -> end(in.message());
-            case 3 -> new Piece.Check(in.varint());
-            default -> null;
-        });
+        var in = new ProtoReader(message, 0, length);
+        Piece piece = null;
+        for (int field; (field = in.next()) != 0; ) {
+            switch (field) {
+                case 1 -> piece = part(in.message());
+                case 2 -> piece = end(in.message());
+                case 3 -> piece = new Piece.Check(in.varint());
+                default -> {}
+            }
+        }
+        if (piece == null) {
+            throw Codec.unknownType();
+        }
+        return piece;
     }
 
     private static Piece part(ProtoReader in) {
@@ -129,20 +139,20 @@ public final class PieceCodec {
     /// @param message its first bytes are the message
     public static Content content(byte[] message, int length) {
         var in = new ProtoReader(message, 0, length);
-        long target = 0;
+        Target target = Target.MEMORY;
         List<Run> runs = new ArrayList<>();
         int size = 0;
         ByteBuffer packed = ByteBuffer.allocate(0);
         for (int field; (field = in.next()) != 0; ) {
             switch (field) {
-                case 1 -> target = in.varint();
+                case 1 -> target = Target.values()[(int) bounded("target", in.varint(), Target.values().length - 1L)];
                 case 2 -> runs.add(run(in.message()));
                 case 3 -> size = (int) in.varint();
                 case 4 -> packed = in.view();
                 default -> {}
             }
         }
-        return new Content(Codec.value(Target.values(), target), List.copyOf(runs), size, packed);
+        return new Content(target, List.copyOf(runs), size, packed);
     }
 
     private static Run run(ProtoReader in) {
