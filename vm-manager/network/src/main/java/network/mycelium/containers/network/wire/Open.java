@@ -1,11 +1,14 @@
 package network.mycelium.containers.network.wire;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
+import com.google.protobuf.ByteString;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
-import network.mycelium.wire.ProtoReader;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.containers.network.proto.Wire;
+import network.mycelium.support.protobuf.StrictParser;
 
 /// Asks another node for a connection to one of its replicas.
 ///
@@ -30,6 +33,9 @@ public record Open(
     /// Bytes of a message of this protocol, at most.
     public static final int MAX = 2 << 10;
 
+    private static final StrictParser<Wire.Open> PARSER =
+            new StrictParser<>(Wire.Open.getDescriptor(), Wire.Open.parser());
+
     public Open {
         if (port < 1 || port > 0xffff) {
             throw new IllegalArgumentException("Invalid port " + port);
@@ -49,58 +55,38 @@ public record Open(
     }
 
     public byte[] toBytes() {
-        var out = new ProtoWriter()
-                .text(1, service)
-                .text(2, replica)
-                .varint(3, port)
-                .varint(4, datagrams ? 1 : 0)
-                .text(5, source)
-                .varint(6, machine ? 1 : 0)
-                .bytes(7, client.getAddress().getAddress())
-                .varint(8, client.getPort());
-        if (published) {
-            out.varint(9, 1);
-        }
-        peer.ifPresent(address -> out.bytes(10, address.getAddress()));
-        return out.toBytes();
+        var out = Wire.Open.newBuilder()
+                .setService(service)
+                .setReplica(replica)
+                .setPort(port)
+                .setDatagrams(datagrams)
+                .setSource(source)
+                .setMachine(machine)
+                .setClient(ByteString.copyFrom(client.getAddress().getAddress()))
+                .setClientPort(client.getPort())
+                .setPublished(published);
+        peer.ifPresent(address -> out.setPeer(ByteString.copyFrom(address.getAddress())));
+        return out.build().toByteArray();
     }
 
     /// @throws IllegalArgumentException if it is none
     public static Open parse(byte[] message) {
-        String service = "";
-        String replica = "";
-        String source = "";
-        long port = 0;
-        long clientPort = 0;
-        boolean datagrams = false;
-        boolean machine = false;
-        boolean published = false;
-        byte[] client = {};
-        byte[] peer = {};
-        var in = new ProtoReader(message);
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> service = in.utf8();
-                case 2 -> replica = in.utf8();
-                case 3 -> port = in.varint() & 0xffffffffL;
-                case 4 -> datagrams = in.varint() != 0;
-                case 5 -> source = in.utf8();
-                case 6 -> machine = in.varint() != 0;
-                case 7 -> client = in.bytes();
-                case 8 -> clientPort = in.varint() & 0xffffffffL;
-                case 9 -> published = in.varint() != 0;
-                case 10 -> peer = in.bytes();
-                default -> {}
-            }
-        }
-        if (port > 0xffff || clientPort > 0xffff) {
-            throw new IllegalArgumentException("Invalid port " + Math.max(port, clientPort));
-        }
+        Wire.Open in = PARSER.parse(message);
+        return new Open(
+                in.getService(),
+                in.getReplica(),
+                in.getPort(),
+                in.getDatagrams(),
+                in.getSource(),
+                in.getMachine(),
+                new InetSocketAddress(address(in.getClient()), (int) bounded("port", in.getClientPort(), 0xffff)),
+                in.getPublished(),
+                in.getPeer().isEmpty() ? Optional.empty() : Optional.of(address(in.getPeer())));
+    }
+
+    private static InetAddress address(ByteString bytes) {
         try {
-            var address = new InetSocketAddress(InetAddress.getByAddress(client), (int) clientPort);
-            Optional<InetAddress> own =
-                    peer.length == 0 ? Optional.empty() : Optional.of(InetAddress.getByAddress(peer));
-            return new Open(service, replica, (int) port, datagrams, source, machine, address, published, own);
+            return InetAddress.getByAddress(bytes.toByteArray());
         } catch (UnknownHostException e) {
             throw new IllegalArgumentException("Invalid client address: expected 4 or 16 bytes", e);
         }

@@ -1,7 +1,9 @@
 package network.mycelium.containers.network.wire;
 
-import network.mycelium.wire.ProtoReader;
-import network.mycelium.wire.ProtoWriter;
+import static network.mycelium.support.protobuf.ProtoValues.constant;
+
+import network.mycelium.containers.network.proto.Wire;
+import network.mycelium.support.protobuf.StrictParser;
 
 /// Whether a replica took a connection.
 ///
@@ -18,25 +20,20 @@ public record Opened(Status status, String reason) {
 
     public static final Opened READY = new Opened(Status.READY, "");
 
+    private static final StrictParser<Wire.Opened> PARSER =
+            new StrictParser<>(Wire.Opened.getDescriptor(), Wire.Opened.parser());
+
     public byte[] toBytes() {
-        return new ProtoWriter().varint(1, status.ordinal()).text(2, reason).toBytes();
+        return Wire.Opened.newBuilder()
+                .setStatusValue(status.ordinal())
+                .setReason(reason)
+                .build()
+                .toByteArray();
     }
 
     /// @throws IllegalArgumentException if it is none
     public static Opened parse(byte[] message) {
-        int status = 0;
-        String reason = "";
-        var in = new ProtoReader(message);
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> status = (int) in.varint();
-                case 2 -> reason = in.utf8();
-                default -> {}
-            }
-        }
-        if (status < 0 || status >= Status.values().length) {
-            throw new IllegalArgumentException("Unknown status " + status);
-        }
-        return new Opened(Status.values()[status], reason);
+        Wire.Opened in = PARSER.parse(message);
+        return new Opened(constant("status", Status.values(), in.getStatusValue()), in.getReason());
     }
 }
