@@ -1,10 +1,10 @@
 package network.mycelium.ipfs.exchange.providers;
 
-import java.util.ArrayList;
+import com.google.protobuf.ByteString;
 import java.util.List;
+import network.mycelium.ipfs.exchange.proto.Wire;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.wire.ProtoReader;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.support.protobuf.StrictParser;
 
 /// Who has a block; see `providers.proto`.
 record ProviderAnswer(List<PeerId> providers) {
@@ -12,24 +12,20 @@ record ProviderAnswer(List<PeerId> providers) {
     /// Bytes of a message.
     static final int MAX = 4 << 10;
 
+    private static final StrictParser<Wire.ProviderAnswer> PARSER = new StrictParser<>(
+                    Wire.ProviderAnswer.getDescriptor(), Wire.ProviderAnswer.parser())
+            .limit(Wire.ProviderAnswer.getDescriptor(), "providers", MAX_PROVIDERS);
+
     /// @throws IllegalArgumentException if this is no answer, or has too many
     static ProviderAnswer parse(byte[] message) {
-        List<PeerId> providers = new ArrayList<>();
-        var in = new ProtoReader(message);
-        for (int field; (field = in.next()) != 0; ) {
-            if (field == 1) {
-                providers.add(PeerId.parse(in.bytes()));
-            }
-            if (providers.size() > MAX_PROVIDERS) {
-                throw new IllegalArgumentException("A response has more than %d providers".formatted(MAX_PROVIDERS));
-            }
-        }
-        return new ProviderAnswer(providers);
+        return new ProviderAnswer(PARSER.parse(message).getProvidersList().stream()
+                .map(id -> PeerId.parse(id.toByteArray()))
+                .toList());
     }
 
     byte[] toBytes() {
-        var out = new ProtoWriter();
-        providers.forEach(peer -> out.bytes(1, peer.bytes()));
-        return out.toBytes();
+        var out = Wire.ProviderAnswer.newBuilder();
+        providers.forEach(peer -> out.addProviders(ByteString.copyFrom(peer.bytes())));
+        return out.build().toByteArray();
     }
 }
