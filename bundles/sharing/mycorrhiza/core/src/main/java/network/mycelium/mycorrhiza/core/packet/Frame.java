@@ -1,11 +1,15 @@
 package network.mycelium.mycorrhiza.core.packet;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+import static network.mycelium.support.protobuf.ProtoValues.nonNegative;
+
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.libp2p.PeerId;
+import network.mycelium.mycorrhiza.core.mesh.wire.PacketFrame;
 import network.mycelium.mycorrhiza.mesh.Information;
-import network.mycelium.wire.ProtoReader;
-import network.mycelium.wire.ProtoWriter;
+import network.mycelium.support.protobuf.StrictParser;
 
 /// A packet on one link: the message `PacketFrame` of `mesh.proto`. Only the packet is signed.
 ///
@@ -18,6 +22,11 @@ record Frame(SignedPacket packet, List<PeerId> path, List<PeerId> route, int flo
     private static final int PEER_BYTES = 46;
 
     static final int MAX_BYTES = PacketCodec.MAX_ENVELOPE + Information.MAX_HOP_LIMIT * PEER_BYTES + 32;
+
+    private static final StrictParser<PacketFrame> PARSER = new StrictParser<>(
+                    PacketFrame.getDescriptor(), PacketFrame.parser())
+            .limit(PacketFrame.getDescriptor(), "path", Information.MAX_HOP_LIMIT)
+            .limit(PacketFrame.getDescriptor(), "route", Information.MAX_HOP_LIMIT);
 
     /// A frame whose receiver decides where the packet continues.
     static Frame of(SignedPacket packet, List<PeerId> path, long age) {
@@ -61,41 +70,31 @@ record Frame(SignedPacket packet, List<PeerId> path, List<PeerId> route, int flo
     }
 
     byte[] encode() {
-        var out = new ProtoWriter().bytes(1, packet.envelope());
-        path.forEach(peer -> out.bytes(2, peer.bytes()));
-        route.forEach(peer -> out.bytes(3, peer.bytes()));
-        if (flood > 0) {
-            out.varint(4, flood);
-        }
-        if (age > 0) {
-            out.varint(5, age);
-        }
-        return out.toBytes();
+        var out = PacketFrame.newBuilder().setEnvelope(ByteString.copyFrom(packet.envelope()));
+        path.forEach(peer -> out.addPath(ByteString.copyFrom(peer.bytes())));
+        route.forEach(peer -> out.addRoute(ByteString.copyFrom(peer.bytes())));
+        return out.setFlood(flood)
+                .setAge(Math.clamp(age, 0, Integer.MAX_VALUE))
+                .build()
+                .toByteArray();
     }
 
     /// Does not verify the signature.
     ///
     /// @throws IllegalArgumentException if the bytes are invalid
     static Frame decode(byte[] bytes) {
-        PacketBody.bounded("frame size", bytes.length, MAX_BYTES);
-        byte[] envelope = new byte[0];
-        List<PeerId> path = new ArrayList<>();
-        List<PeerId> route = new ArrayList<>();
-        long flood = 0;
-        long age = 0;
-        var in = new ProtoReader(bytes);
-        for (int field; (field = in.next()) != 0; ) {
-            switch (field) {
-                case 1 -> envelope = in.bytes();
-                case 2 -> path.add(PeerId.parse(in.bytes()));
-                case 3 -> route.add(PeerId.parse(in.bytes()));
-                case 4 -> flood = PacketBody.bounded("flood", in.varint(), Information.MAX_HOP_LIMIT);
-                case 5 -> age = PacketBody.bounded("age", in.varint(), Integer.MAX_VALUE);
-                default -> {}
-            }
-            PacketBody.bounded(
-                    "length of path and route", (long) path.size() + route.size(), Information.MAX_HOP_LIMIT);
-        }
-        return new Frame(PacketCodec.decode(envelope), path, route, (int) flood, age);
+        bounded("frame size", bytes.length, MAX_BYTES);
+        PacketFrame in = PARSER.parse(bytes);
+        bounded("length of path and route", (long) in.getPathCount() + in.getRouteCount(), Information.MAX_HOP_LIMIT);
+        return new Frame(
+                PacketCodec.decode(in.getEnvelope().toByteArray()),
+                peers(in.getPathList()),
+                peers(in.getRouteList()),
+                (int) bounded("flood", in.getFlood(), Information.MAX_HOP_LIMIT),
+                nonNegative("age", in.getAge()));
+    }
+
+    private static List<PeerId> peers(List<ByteString> ids) {
+        return ids.stream().map(id -> PeerId.parse(id.toByteArray())).toList();
     }
 }

@@ -1,5 +1,7 @@
 package network.mycelium.mycorrhiza.core.packet;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -125,13 +127,6 @@ record PacketBody(long created, Information information, String acknowledges) {
                 acknowledged,
                 rules);
         return new PacketBody(created, information, acknowledges);
-    }
-
-    static long bounded(String what, long value, long most) {
-        if (value < 0 || value > most) {
-            throw new IllegalArgumentException("Invalid %s %d: expected at most %d".formatted(what, value, most));
-        }
-        return value;
     }
 
     private static Destination members(ProtoReader in) {

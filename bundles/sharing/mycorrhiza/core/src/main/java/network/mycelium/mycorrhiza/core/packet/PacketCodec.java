@@ -1,5 +1,7 @@
 package network.mycelium.mycorrhiza.core.packet;
 
+import static network.mycelium.support.protobuf.ProtoValues.bounded;
+
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
@@ -79,7 +81,7 @@ public final class PacketCodec {
     ///
     /// @throws IllegalArgumentException if it is malformed
     public static SignedPacket decode(byte[] envelope) {
-        PacketBody.bounded("packet size", envelope.length, MAX_ENVELOPE);
+        bounded("packet size", envelope.length, MAX_ENVELOPE);
         var in = new ProtoReader(envelope);
         byte[] key = field(in, 1);
         byte[] type = field(in, 2);
