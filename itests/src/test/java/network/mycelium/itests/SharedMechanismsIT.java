@@ -3,6 +3,7 @@ package network.mycelium.itests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -72,8 +73,48 @@ class SharedMechanismsIT {
                 .containsExactly("BlobProtocol", "ImageRequest");
     }
 
+    /// All others use generated classes: see ADR 20.
     @Test
-    void one_class_reads_protobuf_by_hand() throws IOException {
+    void protobuf_is_encoded_by_hand_only_for_a_reason() throws IOException {
+        // Packages and classes below network.mycelium.
+        List<String> allowed = List.of(
+                "wire", // the hand-written codec
+                "support.protobuf", // checks bytes before a generated parser reads them
+                "libp2p", // core
+                "identity", // core
+                "component.director", // core
+                "repository.peers", // core
+                "remote", // core
+                "nat", // every home node loads it, and would load protobuf-java too
+                "bft.core.ledger", // signed requests, and a state that validators hash
+                "bft.provider.decision", // evidence in a signed exclusion; a log
+                "federation.core.Suspension", // compared by its bytes
+                "mycorrhiza.core.packet", // signed bodies, and envelopes with one valid form
+                "trust.provider", // signed evidence; a key that is hashed to a peer ID
+                "ipfs.core.ipld", // hashed blocks
+                "ipfs.core.unixfs", // hashed blocks
+                "ipfs.replication", // signed names, pages and placements
+                "spores.core", // signed latent records; Raft's entries and snapshots, and the messages that carry them
+                "spores.provider", // passes on and inspects the payloads of spores.core; a signed statement
+                "kubernetes.provider.store", // signed objects, and their log
+                "mycorrhiza.provider.market.MarketStore", // a log whose fields count in their order
+                "ipfs.core.bitswap", // reads blocks from the stream without a copy
+                "ram.core.message.PieceCodec", // reads pages in place from a reused buffer
+                "containers.provider.replicated", // passes each write of a volume on without a copy
+                "telemetry.provider.prometheus.RemoteWrite", // stores samples in batches while it reads
+                "ipfs.dht", // skips strangers' surplus peers and addresses without allocating them
+                "kubernetes.core.schema", // derives the field numbers of foreign messages from its own schemas
+                "telemetry.models"); // scans ONNX files in a child JVM without protobuf-java
+        Pattern byHand = Pattern.compile("\\b(Proto(Reader|Writer)|Coded(In|Out)putStream)\\b");
+        assertThat(ProductSource.all())
+                .filteredOn(source -> byHand.matcher(source.text()).find())
+                .map(source -> source.file()
+                        .toString()
+                        .replaceFirst(".*/java/network/mycelium/", "")
+                        .replace('/', '.'))
+                .isNotEmpty()
+                .filteredOn(name -> allowed.stream().noneMatch(prefix -> name.startsWith(prefix + ".")))
+                .isEmpty();
         assertThat(filesWith("\\bclass ProtoReader\\b")).containsExactly("ProtoReader");
     }
 
