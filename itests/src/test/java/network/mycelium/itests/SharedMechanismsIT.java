@@ -83,6 +83,7 @@ class SharedMechanismsIT {
                 "libp2p", // core
                 "identity", // core
                 "component.director", // core
+                "repository.blob", // core
                 "repository.peers", // core
                 "remote", // core
                 "nat", // every home node loads it, and would load protobuf-java too
