@@ -2,13 +2,10 @@ package network.mycelium.itests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import network.mycelium.containers.run.ContainerRun;
-import network.mycelium.containers.runtime.Settings;
-import network.mycelium.node.command.Json;
-import network.mycelium.support.deadline.Polling;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,15 +78,18 @@ class SelinuxIT {
                 .formatted(java, SelinuxGuest.class.getName(), which));
     }
 
+    /// Not from the class path, where a bundle's partial copy of a library may come first.
     private Path classes() throws Exception {
         Path tar = temp.resolve("classes.tar");
-        Path tree = temp.resolve("classes");
-        String add = "mkdir -p $1; cd $1; if [ -d $0 ]; then cp -r $0/network .; else $2/bin/jar xf $0 network; fi";
-        for (Class<?> type :
-                List.of(SelinuxGuest.class, Settings.class, ContainerRun.class, Json.class, Polling.class)) {
-            Path source = Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-            CleanRoot.run("sh", "-ec", add, source, tree, System.getProperty("java.home"))
+        Path tree = Files.createDirectory(temp.resolve("classes"));
+        for (String built : List.of(
+                "itests/target/test-classes",
+                "vm-manager/runtime/target/classes",
+                "vm-manager/api/target/classes",
+                "bundles/core/node/api/target/classes",
+                "bundles/lib/support/target/classes",
+                "minimal-core/files/target/classes")) {
+            CleanRoot.run("cp", "-r", ForeignPeers.checkout().resolve(built).resolve("network"), tree)
                     .ok();
         }
         CleanRoot.run("tar", "-cf", tar, "-C", tree, "network").ok();
