@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -115,5 +116,15 @@ class EquivocationReporterTest {
             assertThat(proven.lie().convicts(proven.validator(), FOUR, Votes.signatures(0)))
                     .isTrue();
         });
+    }
+
+    @Test
+    void a_record_is_the_key_and_then_the_proof_as_in_earlier_releases() {
+        lies.add(FOUR, EVIDENCE);
+
+        var hex = HexFormat.of();
+        assertThat(stores.stores().log("lies", Log.Options.DEFAULT).records().map(hex::formatHex))
+                .containsExactly(FOUR.keys().get(3).point()
+                        + hex.formatHex(lies.all().getFirst().lie().toBytes()));
     }
 }

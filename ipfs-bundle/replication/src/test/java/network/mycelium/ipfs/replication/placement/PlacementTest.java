@@ -267,4 +267,12 @@ class PlacementTest {
             }
         }
     }
+
+    @Test
+    void the_rendezvous_order_is_the_one_that_members_of_earlier_releases_compute() {
+        Stream<Integer> order =
+                Stream.of(0, 1, 2, 3, 4, 5).sorted(Comparator.comparing(PlacementTest::peer, Rank.of(root(1))));
+
+        assertThat(order).containsExactly(5, 0, 1, 4, 2, 3);
+    }
 }

@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.job.JobState;
 import network.mycelium.capsules.job.JobStatus;
 import network.mycelium.capsules.provider.job.TestJobNetwork.Answer;
@@ -22,6 +25,7 @@ import network.mycelium.capsules.provider.task.JobSettings;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.storage.Log;
 import org.json.JSONObject;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -280,6 +284,24 @@ class LoneJobTest {
                 .containsExactly(JobState.SUCCEEDED, JobState.SUCCEEDED, JobState.CANCELLED, JobState.SUCCEEDED);
         assertThat(node.run("print:done").error()).startsWith("From the cache");
         assertThat(node.wasm.runs).hasValue(3);
+    }
+
+    @Test
+    void the_queue_reads_and_writes_the_records_of_earlier_releases() {
+        // REMOVED, of the job `ab`.
+        String stored = "080512026162";
+        Log log = node.jobs.services.stores().log(QueueLog.NAME, Log.Options.DEFAULT);
+        log.append(HexFormat.of().parseHex(stored));
+        List<QueueRecord> read = new ArrayList<>();
+        try (var queue = new QueueLog(node.jobs.services, read::stream)) {
+            queue.replay(read::add);
+            queue.append(read.getFirst(), () -> {});
+
+            assertThat(read).extracting(QueueRecord::getType).containsExactly(QueueRecord.Type.REMOVED);
+            assertThat(log.read(log.first(), 100))
+                    .map(HexFormat.of()::formatHex)
+                    .containsExactly(stored, stored);
+        }
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Statement;
 import network.mycelium.node.command.Access;
+import network.mycelium.storage.Log;
+import network.mycelium.storage.provider.stores.TestStores;
 import network.mycelium.telemetry.alert.Alert;
 import network.mycelium.telemetry.alert.Silence;
 import network.mycelium.telemetry.core.alert.RuleFile;
@@ -96,6 +99,33 @@ class AlertNodeTest {
         AlertNode again = nodes.open("elm");
         assertThat(again.alerts.active()).hasSize(1);
         assertThat(again.alerts.silences()).hasSize(1);
+    }
+
+    @Test
+    void reads_and_writes_the_records_of_earlier_releases() throws Exception {
+        byte[] silence = HexFormat.of().parseHex("""
+                0a2408011220dbcb00c8f858b89f299a768d52e8e09ff83fbdcd3cdcaec676d7ce92b2dfd6a712122f6d7963656c6975\
+                6d2f616c657274732f311a7f0a550a1473696c656e63652f646532336233663631656337123d0a34313244334b6f6f57\
+                51634c7a5473396b33396a447a39765767585848594d4b566f74376252594c784b4d4e57766b315238334761108098db\
+                e695671080c2c5bc96672a0c7b6e6f64653d22656c6d227d3080d292ea9567408098dbe695674a036f6c642a407575ee\
+                b56b678d5037c6b584cd14a7e7be21bc99f6a6340269806c86e7d5268f79f52934e6b68e38ab4ab98f098e14e7024b93\
+                00fb66b037ccebfea051b50200""");
+        try (var stores = TestStores.in(temp.resolve("elm"), "telemetry")) {
+            // The invalid record makes the node write all records again.
+            stores.stores().log("alerts", Log.Options.DEFAULT).append(List.of(silence, new byte[] {-1}));
+        }
+
+        assertThat(nodes.open("elm").alerts.silences())
+                .extracting(Silence::comment)
+                .containsExactly("old");
+        nodes.round();
+        nodes.kill("elm");
+
+        try (var stores = TestStores.in(temp.resolve("elm"), "telemetry")) {
+            Log log = stores.stores().log("alerts", Log.Options.DEFAULT);
+            assertThat(log.first()).isGreaterThan(2);
+            assertThat(log.records()).contains(silence);
+        }
     }
 
     @Test

@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class MarketStoreTest {
+    /// A snapshot with `a` and the network; then puts `b`, and removes `a`.
+    private static final List<String> STORED =
+            List.of("08011201611a01011211666c61672f6e6574776f726b2f686f6d651a00", "1201621a0102", "220161");
+
     private final MemoryStores disk = new MemoryStores();
 
     private MarketStore open() {
@@ -43,6 +49,28 @@ class MarketStoreTest {
                 assertThat(store.load()).usingRecursiveComparison().isEqualTo(expected);
             }
         }
+    }
+
+    @Test
+    void writes_the_records_of_earlier_releases() {
+        MarketStore store = open();
+        store.put("a", new byte[] {1});
+        store.flush();
+        store.put("b", new byte[] {2});
+        store.flush();
+        store.remove("a");
+        store.flush();
+
+        assertThat(disk.records.values().stream().map(HexFormat.of()::formatHex))
+                .isEqualTo(STORED);
+    }
+
+    @Test
+    void reads_the_records_of_earlier_releases() {
+        STORED.forEach(record ->
+                disk.records.put(disk.records.size() + 1L, HexFormat.of().parseHex(record)));
+
+        assertThat(open().load()).containsOnlyKeys("b").containsEntry("b", new byte[] {2});
     }
 
     @Test

@@ -1,5 +1,6 @@
 package network.mycelium.mycorrhiza.provider.mesh.info;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -253,6 +254,17 @@ class PacketServiceTest {
         assertThat(elm.events).hasSizeBetween(PacketService.REACTION_BURST, 99);
         String id = ash.service.send(alert);
         soon(() -> id.equals(elm.events.getLast().data().get("id")));
+    }
+
+    @Test
+    void interests_are_stored_as_lines_like_those_of_earlier_releases() throws Exception {
+        elm.close();
+        elm.records.add("sound\nvision\n".getBytes(UTF_8));
+        elm.start();
+
+        elm.service.follow("text");
+
+        assertThat(elm.records.getLast()).asString(UTF_8).isEqualTo("sound\ntext\nvision\n");
     }
 
     @Test

@@ -48,7 +48,7 @@ final class TestNode implements OptionalServices, MeshView, AutoCloseable {
 
     private final List<TestNode> all;
     private final Host host;
-    private final List<byte[]> records = new CopyOnWriteArrayList<>();
+    final List<byte[]> records = new CopyOnWriteArrayList<>();
     private final Log log = Fakes.of(
             Log.class,
             Map.of(
