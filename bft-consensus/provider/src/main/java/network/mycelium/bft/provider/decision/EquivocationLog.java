@@ -2,7 +2,9 @@ package network.mycelium.bft.provider.decision;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +13,7 @@ import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.StorageException;
 
 /// The proofs that validators lied, one for each validator and epoch, in a log. Thread-safe.
@@ -23,26 +26,33 @@ public final class EquivocationLog {
 
     private record Place(Hash epoch, int signer) {}
 
-    private final Log log;
+    private final StateLog log;
     private final Map<Place, Proven> known = new HashMap<>();
 
     public EquivocationLog(Log log) {
-        this.log = log;
+        this.log = new StateLog(log);
         try {
-            long next = log.first();
-            while (next < log.next()) {
-                for (byte[] record : log.read(next, Log.MAX_APPEND)) {
-                    next++;
-                    Equivocation lie =
-                            Equivocation.parse(java.util.Arrays.copyOfRange(record, Hash.SIZE, record.length));
-                    Key validator = new Key(Hash.of(java.util.Arrays.copyOf(record, Hash.SIZE)));
-                    known.put(place(lie), new Proven(validator, lie));
-                }
+            List<String> damage = this.log.replay(this::replay);
+            if (!damage.isEmpty()) {
+                LOG.log(Level.WARNING, "some proofs against validators are lost: {0}", damage.getFirst());
+                this.log.compact(known.values().stream().map(EquivocationLog::encode));
             }
-        } catch (StorageException | IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "some proofs against validators are lost: {0}", e.getMessage());
-            log.truncateFrom(log.first());
+        } catch (StorageException e) {
+            LOG.log(Level.WARNING, "the proofs against validators were not all restored: {0}", e.getMessage());
         }
+    }
+
+    private void replay(byte[] record) {
+        Equivocation lie = Equivocation.parse(Arrays.copyOfRange(record, Hash.SIZE, record.length));
+        known.put(place(lie), new Proven(new Key(Hash.of(Arrays.copyOf(record, Hash.SIZE))), lie));
+    }
+
+    private static byte[] encode(Proven proven) {
+        byte[] lie = proven.lie().toBytes();
+        return ByteBuffer.allocate(Hash.SIZE + lie.length)
+                .put(proven.validator().point().bytes())
+                .put(lie)
+                .array();
     }
 
     private static Place place(Equivocation lie) {
@@ -57,10 +67,7 @@ public final class EquivocationLog {
             return false;
         }
         LOG.log(Level.WARNING, "validator {0} equivocated: {1}", validator, lie.text());
-        byte[] bytes = lie.toBytes();
-        byte[] record = java.util.Arrays.copyOf(validator.point().bytes(), Hash.SIZE + bytes.length);
-        System.arraycopy(bytes, 0, record, Hash.SIZE, bytes.length);
-        log.append(record);
+        log.append(List.of(encode(new Proven(validator, lie))));
         return true;
     }
 

@@ -76,9 +76,7 @@ public final class RefusalLog {
     public RefusalLog(Log log) {
         this.log = log;
         try {
-            while (log.first() + kept.size() < log.next()) {
-                log.read(log.first() + kept.size(), Log.MAX_APPEND).forEach(record -> keep(Refusal.parse(record)));
-            }
+            log.records().map(Refusal::parse).forEach(this::keep);
         } catch (StorageException | IllegalArgumentException e) {
             LOG.log(Level.WARNING, "the end of the list of refused proposals is lost: {0}", e.getMessage());
             log.truncateFrom(log.first() + kept.size());

@@ -1,7 +1,6 @@
 package network.mycelium.bft.provider.epoch;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,12 +68,7 @@ public final class EpochLogs {
         if (names().stream().noneMatch(name::equals)) {
             return Optional.empty();
         }
-        Log log = stores.log(name, SMALL);
-        List<byte[]> parts = new ArrayList<>();
-        while (log.first() + parts.size() < log.next()) {
-            parts.addAll(log.read(log.first() + parts.size(), Log.MAX_APPEND));
-        }
-        return Ending.decode(parts);
+        return Ending.decode(stores.log(name, SMALL).records().toList());
     }
 
     void first(Hash epoch, Ending ending) {

@@ -2,10 +2,6 @@ package network.mycelium.bft.provider.replica;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import network.mycelium.bft.core.message.JournalCodec;
 import network.mycelium.bft.core.message.JournalRecord;
@@ -78,7 +74,7 @@ public final class EpochJournal {
 
     /// Read from the disk whenever they are gone through.
     final Iterable<JournalRecord> records() {
-        return JournalCodec.decode(new Records(log));
+        return JournalCodec.decode(() -> log.records().iterator());
     }
 
     /// Whether this node may vote: it has all votes that it ever gave.
@@ -91,37 +87,6 @@ public final class EpochJournal {
         if (!marked) {
             marks.add(epoch, self);
             marked = true;
-        }
-    }
-
-    /// All records of a log, read bit by bit.
-    private record Records(Log log) implements Iterable<byte[]> {
-        @Override
-        public Iterator<byte[]> iterator() {
-            return new Iterator<>() {
-                private long next = log.first();
-                private final List<byte[]> read = new ArrayList<>();
-                private int at;
-
-                @Override
-                public boolean hasNext() {
-                    return at < read.size() || next < log.next();
-                }
-
-                @Override
-                public byte[] next() {
-                    if (!hasNext()) {
-                        throw new NoSuchElementException();
-                    }
-                    if (at == read.size()) {
-                        read.clear();
-                        read.addAll(log.read(next, Log.MAX_APPEND));
-                        next += read.size();
-                        at = 0;
-                    }
-                    return read.get(at++);
-                }
-            };
         }
     }
 }

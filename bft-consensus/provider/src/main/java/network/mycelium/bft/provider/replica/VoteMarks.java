@@ -41,13 +41,9 @@ public final class VoteMarks {
 
     /// Takes over the marks that earlier versions kept in a log beside the journals.
     public synchronized void migrate(Log old) {
-        for (long next = old.first(); next < old.next(); ) {
-            for (byte[] mark : old.read(next, Log.MAX_APPEND)) {
-                String hex = HexFormat.of().formatHex(mark);
-                add(hex.substring(0, 2 * Hash.SIZE) + " " + hex.substring(2 * Hash.SIZE));
-                next++;
-            }
-        }
+        old.records()
+                .map(HexFormat.of()::formatHex)
+                .forEach(hex -> add(hex.substring(0, 2 * Hash.SIZE) + " " + hex.substring(2 * Hash.SIZE)));
     }
 
     private static String line(Hash subject, Key key) {

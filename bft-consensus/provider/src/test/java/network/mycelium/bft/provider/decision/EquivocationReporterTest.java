@@ -127,4 +127,13 @@ class EquivocationReporterTest {
                 .containsExactly(FOUR.keys().get(3).point()
                         + hex.formatHex(lies.all().getFirst().lie().toBytes()));
     }
+
+    @Test
+    void a_damaged_record_costs_no_other_proof() {
+        stores.stores().log("lies", Log.Options.DEFAULT).append(new byte[1]);
+        lies.add(FOUR, EVIDENCE);
+
+        assertThat(lies().all()).hasSize(1);
+        assertThat(lies().all()).as("after the log was rewritten").hasSize(1);
+    }
 }

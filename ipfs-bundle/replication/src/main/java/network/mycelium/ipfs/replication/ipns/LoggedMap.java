@@ -3,14 +3,13 @@ package network.mycelium.ipfs.replication.ipns;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.StorageException;
 import network.mycelium.wire.ProtoReader;
 import network.mycelium.wire.ProtoWriter;
@@ -24,33 +23,20 @@ public final class LoggedMap {
     private static final int CHANGE = 1;
     private static final int KEY = 1;
     private static final int VALUE = 2;
-    private static final int SLACK = 256 << 10;
-    private static final int BATCH = 1_000;
 
-    private final Log log;
+    private final StateLog log;
     private final SortedMap<String, byte[]> values = new TreeMap<>();
-    private final List<String> damage = new ArrayList<>();
+    private final List<String> damage;
     private long liveBytes;
-    private long loggedBytes;
 
     /// Reads the log. Damaged records are skipped, and reported by [#damage].
     public LoggedMap(Log log) {
-        this.log = log;
-        for (long index = log.first(); index < log.next(); ) {
-            try {
-                for (byte[] record : log.read(index, 1 << 20)) {
-                    apply(record);
-                    index++;
-                }
-            } catch (DamagedException | IllegalArgumentException e) {
-                damage.add(e.getMessage());
-                index++;
-            }
-        }
+        this.log = new StateLog(log);
+        damage = this.log.replay(this::apply);
     }
 
     private void apply(byte[] record) {
-        loggedBytes += record.length;
+
         var changes = new ProtoReader(record);
         while (changes.next() == CHANGE) {
             ProtoReader change = changes.message();
@@ -100,27 +86,20 @@ public final class LoggedMap {
         }
         byte[] record = encode(changes);
         try {
-            log.append(record);
+            log.append(List.of(record));
         } catch (StorageException e) {
             throw new IOException(e.getMessage(), e);
         }
         apply(record);
-        if (loggedBytes > 2 * liveBytes + SLACK) {
+        if (log.isMostlyObsolete(liveBytes)) {
             compact();
         }
     }
 
     private void compact() {
-        List<byte[]> records = values.entrySet().stream()
-                .map(one -> encode(Map.of(one.getKey(), Optional.of(one.getValue()))))
-                .toList();
         try {
-            long first = log.next();
-            for (int from = 0; from < records.size(); from += BATCH) {
-                log.append(records.subList(from, Math.min(records.size(), from + BATCH)));
-            }
-            log.truncateBefore(first);
-            loggedBytes = records.stream().mapToLong(record -> record.length).sum();
+            log.compact(values.entrySet().stream()
+                    .map(one -> encode(Map.of(one.getKey(), Optional.of(one.getValue())))));
         } catch (StorageException e) {
             LOG.log(Level.WARNING, "A log was not compacted; the next change retries: {0}", e.getMessage());
         }
@@ -128,6 +107,6 @@ public final class LoggedMap {
 
     /// Why records could not be read at the start.
     public List<String> damage() {
-        return List.copyOf(damage);
+        return damage;
     }
 }

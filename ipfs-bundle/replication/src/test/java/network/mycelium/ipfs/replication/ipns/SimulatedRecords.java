@@ -34,13 +34,18 @@ final class SimulatedRecords {
         return new LoggedMap(Fakes.of(
                 Log.class,
                 Map.of(
-                        "first", _ -> disk.isEmpty() ? next : disk.firstKey(),
-                        "next", _ -> next,
+                        "first",
+                        _ -> disk.isEmpty() ? next : disk.firstKey(),
+                        "next",
+                        _ -> next,
+                        "damage",
+                        _ -> List.of(),
                         "read",
-                                a -> List.copyOf(
-                                        disk.tailMap((Long) a.getFirst()).values()),
-                        "append", a -> append(a.getFirst() instanceof List<?> many ? many : List.of(a.getFirst())),
-                        "truncateBefore", a -> disk.keySet().removeIf(index -> index < (Long) a.getFirst()))));
+                        a -> List.copyOf(disk.tailMap((Long) a.getFirst()).values()),
+                        "append",
+                        a -> append((List<?>) a.getFirst()),
+                        "truncateBefore",
+                        a -> disk.keySet().removeIf(index -> index < (Long) a.getFirst()))));
     }
 
     private long append(List<?> added) {

@@ -1,6 +1,5 @@
 package network.mycelium.spores.provider.raft;
 
-import java.util.ArrayList;
 import java.util.List;
 import network.mycelium.spores.core.raft.log.JournalRecord;
 import network.mycelium.spores.core.raft.message.JournalCodec;
@@ -14,10 +13,6 @@ public final class Journals {
     ///
     /// @throws network.mycelium.storage.StorageException if it is damaged; this node must not participate then
     public static List<JournalRecord> records(Log log) {
-        List<byte[]> records = new ArrayList<>();
-        for (long at = log.first(); at < log.next(); at = log.first() + records.size()) {
-            records.addAll(log.read(at, Log.MAX_APPEND));
-        }
-        return JournalCodec.decode(records);
+        return JournalCodec.decode(log.records().toList());
     }
 }

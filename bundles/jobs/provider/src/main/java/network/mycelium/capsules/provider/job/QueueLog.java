@@ -4,7 +4,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -18,8 +17,8 @@ import network.mycelium.capsules.core.job.wire.QueueRecord;
 import network.mycelium.capsules.job.JobException;
 import network.mycelium.capsules.provider.task.Texts;
 import network.mycelium.node.health.HealthCheck;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
@@ -33,12 +32,10 @@ final class QueueLog implements AutoCloseable {
     private static final Logger LOG = System.getLogger(QueueLog.class.getName());
     private static final Duration DELAY = Duration.ofMillis(200);
     private static final long QUOTA = 256L << 20;
-    private static final int BATCH_BYTES = 1 << 20;
-    private static final int SLACK_RECORDS = 4096;
 
     private final Capsules capsules;
     private final Stores stores;
-    private final Log log;
+    private final StateLog log;
     private final Supplier<Stream<QueueRecord>> snapshot;
     private final ControlLoop flusher = ControlLoop.adaptive("job-log", Duration.ofSeconds(5), this::pass);
 
@@ -50,7 +47,7 @@ final class QueueLog implements AutoCloseable {
     /// Guarded by itself.
     private final List<QueueRecord> pending = new ArrayList<>();
 
-    private long snapshotRecords;
+    private long snapshotBytes;
     private volatile String failure = "";
     private volatile int damaged;
 
@@ -59,7 +56,7 @@ final class QueueLog implements AutoCloseable {
         this.capsules = capsules;
         this.stores = stores;
         this.snapshot = snapshot;
-        log = stores.log(NAME, new Log.Options(QUOTA));
+        log = new StateLog(stores.log(NAME, new Log.Options(QUOTA)));
     }
 
     /// Reads all records, and skips damaged ones.
@@ -67,19 +64,9 @@ final class QueueLog implements AutoCloseable {
     /// @param apply throws an IllegalArgumentException for an invalid record
     void replay(Consumer<QueueRecord> apply) {
         var parser = new StrictParser<>(QueueRecord.getDescriptor(), QueueRecord.parser());
-        int skipped = 0;
-        for (long index = log.first(); index < log.next(); ) {
-            try {
-                for (byte[] record : log.read(index, BATCH_BYTES)) {
-                    apply.accept(parser.parse(record));
-                    index++;
-                }
-            } catch (DamagedException | IllegalArgumentException e) {
-                LOG.log(Level.WARNING, "record {0} of the job queue is skipped: {1}", index++, e.getMessage());
-                skipped++;
-            }
-        }
-        damaged = skipped;
+        List<String> damage = log.replay(record -> apply.accept(parser.parse(record)));
+        damage.forEach(why -> LOG.log(Level.WARNING, "a record of the job queue is skipped: {0}", why));
+        damaged = damage.size();
         flusher.start();
     }
 
@@ -87,7 +74,7 @@ final class QueueLog implements AutoCloseable {
     void append(QueueRecord record, Runnable apply) {
         snapshotting.readLock().lock();
         try {
-            log.append(record.toByteArray());
+            log.append(List.of(record.toByteArray()));
             apply.run();
         } finally {
             snapshotting.readLock().unlock();
@@ -112,7 +99,7 @@ final class QueueLog implements AutoCloseable {
             }
             if (!batch.isEmpty()) {
                 capsules.sync();
-                write(batch.iterator());
+                log.append(batch.stream().map(QueueRecord::toByteArray).toList());
                 synchronized (pending) {
                     pending.subList(0, batch.size()).clear();
                 }
@@ -127,19 +114,9 @@ final class QueueLog implements AutoCloseable {
         }
     }
 
-    private void write(Iterator<QueueRecord> records) {
-        while (records.hasNext()) {
-            List<byte[]> batch = new ArrayList<>();
-            for (int bytes = 0; records.hasNext() && bytes < BATCH_BYTES; bytes += batch.getLast().length) {
-                batch.add(records.next().toByteArray());
-            }
-            log.append(batch);
-        }
-    }
-
     private Duration pass() throws JobException, CapsuleException {
         flush();
-        if (log.next() - log.first() > 2 * snapshotRecords + SLACK_RECORDS) {
+        if (log.isMostlyObsolete(snapshotBytes)) {
             compact();
         }
         return ControlLoop.UNTIL_WOKEN;
@@ -150,11 +127,8 @@ final class QueueLog implements AutoCloseable {
         flushing.lock();
         snapshotting.writeLock().lock();
         try {
-            long start = log.next();
             capsules.sync();
-            write(snapshot.get().iterator());
-            log.truncateBefore(start);
-            snapshotRecords = log.next() - start;
+            snapshotBytes = log.compact(snapshot.get().map(QueueRecord::toByteArray));
         } finally {
             snapshotting.writeLock().unlock();
             flushing.unlock();

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.telemetry.core.alert.AlertRecords;
@@ -20,48 +20,25 @@ final class AlertLog implements AutoCloseable {
     private static final Logger LOG = System.getLogger(AlertLog.class.getName());
     private static final String NAME = "alerts";
     private static final Log.Options OPTIONS = new Log.Options(256L << 20);
-    private static final long SLACK = 1 << 20;
 
     private final Stores stores;
+    private final StateLog log;
     private final Queue<ByteString> unsaved = new ConcurrentLinkedQueue<>();
-    /// Of the records in the log, including the replaced ones.
-    private long bytes;
-    /// Whether the log lacks records, so that all have to be written again.
-    private boolean incomplete;
-
-    private volatile String failure = "";
 
     AlertLog(Stores stores) {
         this.stores = stores;
+        log = new StateLog(stores, NAME, OPTIONS);
     }
 
     /// Reads what can be read.
     synchronized void restore(AlertRecords records) {
         try {
-            Log log = stores.log(NAME, OPTIONS);
-            for (long index = log.first(); index < log.next(); ) {
-                index += restore(log, index, records);
+            List<String> damage = log.replay(envelope -> records.restore(ByteString.copyFrom(envelope)));
+            if (!damage.isEmpty()) {
+                LOG.log(Level.WARNING, "stored alert records are skipped: {0}", damage.getFirst());
             }
-            incomplete |= !log.damage().isEmpty();
         } catch (StorageException e) {
-            failed(e);
-        }
-    }
-
-    /// @return the number of records that it has passed
-    private int restore(Log log, long index, AlertRecords records) {
-        int passed = 0;
-        try {
-            for (byte[] envelope : log.read(index, 1 << 20)) {
-                bytes += envelope.length;
-                records.restore(ByteString.copyFrom(envelope));
-                passed++;
-            }
-            return passed;
-        } catch (DamagedException | IllegalArgumentException e) {
-            LOG.log(incomplete ? Level.DEBUG : Level.WARNING, "a stored alert record is skipped: {0}", e.getMessage());
-            incomplete = true;
-            return passed + 1;
+            LOG.log(Level.WARNING, "alert states are not read: {0}", e.getMessage());
         }
     }
 
@@ -76,68 +53,30 @@ final class AlertLog implements AutoCloseable {
         for (ByteString envelope = unsaved.poll(); envelope != null; envelope = unsaved.poll()) {
             added.add(envelope);
         }
-        if (added.isEmpty() && !incomplete) {
+        if (added.isEmpty() && !log.isIncomplete()) {
             return true;
         }
         List<ByteString> all =
                 records.all().stream().map(AlertRecords.Signed::envelope).toList();
+        Level level = log.failure().isEmpty() ? Level.WARNING : Level.DEBUG;
         try {
-            Log log = stores.log(NAME, OPTIONS);
-            if (incomplete || bytes > SLACK + 2 * size(all)) {
-                rewrite(log, all);
+            if (log.isIncomplete()
+                    || log.isMostlyObsolete(
+                            all.stream().mapToLong(ByteString::size).sum())) {
+                log.compact(all.stream().map(ByteString::toByteArray));
             } else {
-                append(log, added);
+                log.append(added.stream().map(ByteString::toByteArray).toList());
             }
-            failure = "";
             return true;
         } catch (StorageException e) {
-            failed(e);
+            LOG.log(level, "alert states are not stored: {0}", e.getMessage());
             return false;
         }
     }
 
-    private void rewrite(Log log, List<ByteString> all) {
-        if (!log.damage().isEmpty()) {
-            log.truncateBefore(log.next() + 1);
-        }
-        long first = log.next();
-        append(log, all);
-        log.truncateBefore(first);
-        bytes = size(all);
-        incomplete = false;
-    }
-
-    private void append(Log log, List<ByteString> envelopes) {
-        List<byte[]> batch = new ArrayList<>();
-        long size = 0;
-        for (ByteString envelope : envelopes) {
-            if (size > SLACK) {
-                log.append(batch);
-                batch = new ArrayList<>();
-                size = 0;
-            }
-            batch.add(envelope.toByteArray());
-            size += envelope.size();
-        }
-        if (!batch.isEmpty()) {
-            log.append(batch);
-        }
-        bytes += size(envelopes);
-    }
-
-    private static long size(List<ByteString> envelopes) {
-        return envelopes.stream().mapToLong(ByteString::size).sum();
-    }
-
-    private void failed(StorageException e) {
-        LOG.log(failure.isEmpty() ? Level.WARNING : Level.DEBUG, "alert states are not stored: {0}", e.getMessage());
-        failure = String.valueOf(e.getMessage());
-        incomplete = true;
-    }
-
     /// Why the last write failed.
     Optional<String> failure() {
-        return Optional.of(failure).filter(text -> !text.isEmpty());
+        return log.failure();
     }
 
     @Override

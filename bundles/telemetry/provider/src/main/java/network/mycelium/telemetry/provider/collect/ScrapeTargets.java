@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import network.mycelium.node.health.HealthCheck;
+import network.mycelium.storage.SavedValue;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.support.protobuf.StrictParser;

@@ -7,8 +7,8 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.protobuf.StrictParser;
@@ -24,7 +24,6 @@ final class DeliveryLog implements AutoCloseable {
     private static final Log.Options OPTIONS = new Log.Options(64L << 20, false);
 
     private static final long HEARTBEAT_MILLIS = Duration.ofMinutes(5).toMillis();
-    private static final int SLACK = 1 << 20;
 
     private record Key(String channel, String group) {}
 
@@ -33,53 +32,46 @@ final class DeliveryLog implements AutoCloseable {
     record Contents(List<DeliveryRecord> records, long time) {}
 
     private final Stores stores;
+    private final StateLog log;
     private final InstantSource clock;
     private final Map<Key, DeliveryRecord> live = new LinkedHashMap<>();
     private long lastWrite;
-    private long written;
-    private boolean damaged;
+    /// The log could not be read at all, so it is removed before the next write.
+    private boolean unreadable;
     private volatile String problem = "";
 
     DeliveryLog(Stores stores, InstantSource clock) {
         this.stores = stores;
         this.clock = clock;
+        log = new StateLog(stores, NAME, OPTIONS);
     }
 
     /// Reads the log. Call it once, before any change.
     Contents restore() {
         try {
-            Log log = stores.log(NAME, OPTIONS);
-            for (long index = log.first(); index < log.next(); index++) {
-                replay(log, index);
-            }
-            damaged |= !log.damage().isEmpty();
+            log.replay(this::replay)
+                    .forEach(why ->
+                            LOG.log(Level.WARNING, "skipping a damaged record of the queued notifications: {0}", why));
         } catch (StorageException e) {
-            damaged = true;
+            unreadable = true;
             failed(e);
         }
         var contents = new Contents(List.copyOf(live.values()), lastWrite);
-        if (damaged) {
-            write(null);
+        if (log.isIncomplete()) {
+            write(DeliveryRecord.getDefaultInstance());
         }
         return contents;
     }
 
-    private void replay(Log log, long index) {
-        try {
-            byte[] bytes = log.read(index, 1).getFirst();
-            DeliveryRecord record =
-                    new StrictParser<>(DeliveryRecord.getDescriptor(), DeliveryRecord.parser()).parse(bytes);
-            written += bytes.length;
-            lastWrite = record.getTime();
-            var key = new Key(record.getChannel(), record.getGroupKey());
-            if (record.getAlertsCount() == 0) {
-                live.remove(key);
-            } else {
-                live.put(key, record);
-            }
-        } catch (DamagedException | IllegalArgumentException e) {
-            damaged = true;
-            LOG.log(Level.WARNING, "skipping a damaged record of the queued notifications: {0}", e.getMessage());
+    private void replay(byte[] bytes) {
+        DeliveryRecord record =
+                new StrictParser<>(DeliveryRecord.getDescriptor(), DeliveryRecord.parser()).parse(bytes);
+        lastWrite = record.getTime();
+        var key = new Key(record.getChannel(), record.getGroupKey());
+        if (record.getAlertsCount() == 0) {
+            live.remove(key);
+        } else {
+            live.put(key, record);
         }
     }
 
@@ -104,25 +96,20 @@ final class DeliveryLog implements AutoCloseable {
         }
     }
 
-    /// @param change null only if the log is damaged
     private void write(DeliveryRecord change) {
         lastWrite = clock.millis();
         long size = live.values().stream()
                 .mapToLong(DeliveryRecord::getSerializedSize)
                 .sum();
         try {
-            if (!problem.isEmpty()) {
-                // A log refuses appends after a failure of the disk, until it is opened again.
-                stores.close(NAME);
-            }
-            if (damaged) {
+            if (unreadable) {
                 stores.remove(NAME);
-                damaged = false;
-                rewrite();
-            } else if (!problem.isEmpty() || live.isEmpty() || written > 2 * size + SLACK) {
-                rewrite();
+                unreadable = false;
+            }
+            if (!problem.isEmpty() || live.isEmpty() || log.isIncomplete() || log.isMostlyObsolete(size)) {
+                log.compact(live.values().stream().map(this::encode));
             } else {
-                append(change);
+                log.append(List.of(encode(change)));
             }
             problem = "";
         } catch (StorageException | IllegalArgumentException e) {
@@ -130,20 +117,8 @@ final class DeliveryLog implements AutoCloseable {
         }
     }
 
-    /// Drops the old records last, so that a failure leaves them.
-    private void rewrite() {
-        Log log = stores.log(NAME, OPTIONS);
-        damaged = !log.damage().isEmpty();
-        long start = log.next();
-        written = 0;
-        live.values().forEach(this::append);
-        log.truncateBefore(start);
-    }
-
-    private void append(DeliveryRecord record) {
-        byte[] bytes = record.toBuilder().setTime(lastWrite).build().toByteArray();
-        stores.log(NAME, OPTIONS).append(bytes);
-        written += bytes.length;
+    private byte[] encode(DeliveryRecord record) {
+        return record.toBuilder().setTime(lastWrite).build().toByteArray();
     }
 
     private void failed(RuntimeException e) {

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import network.mycelium.node.command.UsageException;
 import network.mycelium.node.health.HealthCheck.Finding;
 import network.mycelium.node.health.HealthCheck.Problem;
+import network.mycelium.storage.SavedValue;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
@@ -27,7 +28,6 @@ import network.mycelium.telemetry.core.wire.SensorConfig;
 import network.mycelium.telemetry.core.wire.SensorConfigs;
 import network.mycelium.telemetry.core.wire.SensorState;
 import network.mycelium.telemetry.core.wire.SensorStates;
-import network.mycelium.telemetry.provider.collect.SavedValue;
 import network.mycelium.telemetry.sensor.SensorSource;
 import network.mycelium.telemetry.series.TimeSeries;
 

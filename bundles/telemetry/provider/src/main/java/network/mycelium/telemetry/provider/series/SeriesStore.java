@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 import network.mycelium.telemetry.core.series.Chunk;
@@ -82,17 +83,14 @@ final class SeriesStore {
         blocks = new BlockLog(stores.log(name, new Log.Options(limits.quota, inBackups)), this::damaged);
         positions.putAll(blocks.positions());
         blockBegan = clock.millis();
-        for (long index = journal.first(); index < journal.next(); index++) {
-            try {
-                Segments.Content content =
-                        Segments.decode(journal.read(index, 1).getFirst());
-                content.chunks().forEach(head::restore);
-                content.chunks().forEach(chunk -> blockBegan = Math.min(blockBegan, chunk.firstTime()));
-                positions.putAll(content.positions());
-            } catch (DamagedException | IllegalArgumentException e) {
-                damaged(e.getMessage());
-            }
-        }
+        new StateLog(journal)
+                .replay(record -> {
+                    Segments.Content content = Segments.decode(record);
+                    content.chunks().forEach(head::restore);
+                    content.chunks().forEach(chunk -> blockBegan = Math.min(blockBegan, chunk.firstTime()));
+                    positions.putAll(content.positions());
+                })
+                .forEach(this::damaged);
         id = positions
                 .computeIfAbsent(
                         SELF, _ -> ReplicaPosition.newBuilder().setStore(newId).build())

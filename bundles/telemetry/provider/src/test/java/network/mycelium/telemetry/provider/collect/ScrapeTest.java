@@ -18,6 +18,7 @@ import java.util.zip.GZIPOutputStream;
 import network.mycelium.node.TestCommands;
 import network.mycelium.node.command.Access;
 import network.mycelium.node.command.UsageException;
+import network.mycelium.storage.SavedValue;
 import network.mycelium.storage.provider.stores.TestStores;
 import network.mycelium.telemetry.provider.MemoryTimeSeries;
 import network.mycelium.telemetry.series.Labels;

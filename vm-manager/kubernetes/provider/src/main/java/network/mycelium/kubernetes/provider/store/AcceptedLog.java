@@ -2,15 +2,14 @@ package network.mycelium.kubernetes.provider.store;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import network.mycelium.storage.DamagedException;
+import java.util.stream.Stream;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.wire.ProtoReader;
 import network.mycelium.wire.ProtoWriter;
 
@@ -18,16 +17,16 @@ import network.mycelium.wire.ProtoWriter;
 /// node refuse older content and restore what was overwritten. Changes reach the disk with the next [#flush].
 final class AcceptedLog {
     private static final Logger LOG = System.getLogger(AcceptedLog.class.getName());
-    private static final int BATCH_BYTES = 1 << 20;
-    private static final long SLACK_BYTES = 1 << 20;
 
-    private final Log log;
+    private final Log file;
+    private final StateLog log;
+
     /// The unwritten value of each key; guarded by itself.
     private final Map<String, Entry> pending = new LinkedHashMap<>();
-    /// Where the current value of each key is in the log.
-    private final Map<String, Place> places = new HashMap<>();
+    /// The size of each key's current record. The values themselves stay on the disk.
+    private final Map<String, Integer> sizes = new HashMap<>();
+
     private long liveBytes;
-    private long writtenBytes;
 
     /// @param envelope empty if the key is forgotten
     record Entry(String key, long version, byte[] envelope) {
@@ -56,51 +55,36 @@ final class AcceptedLog {
         }
     }
 
-    private record Place(long index, int bytes) {}
-
-    AcceptedLog(Log log) {
-        this.log = log;
+    AcceptedLog(Log file) {
+        this.file = file;
+        log = new StateLog(file);
     }
 
     /// Reports the current value of each key. A damaged log is dropped, because the primary spore has the same values.
     synchronized void load(Consumer<Entry> consumer) {
-        try {
-            scan(log.next(), (index, bytes) -> place(Entry.decode(bytes), index, bytes.length));
-        } catch (DamagedException | IllegalArgumentException e) {
-            LOG.log(Level.WARNING, "dropped the damaged local copy of the Kubernetes objects: {0}", e.getMessage());
-            log.truncateFrom(log.first());
-            places.clear();
+        List<String> damage = log.replay(bytes -> count(Entry.decode(bytes), bytes.length));
+        if (!damage.isEmpty()) {
+            LOG.log(Level.WARNING, "dropped the damaged local copy of the Kubernetes objects: {0}", damage.getFirst());
+            log.compact(Stream.empty());
+            sizes.clear();
             liveBytes = 0;
-            writtenBytes = 0;
         }
-        scanLive(log.next(), consumer);
+        current().forEach(consumer);
     }
 
-    private void scan(long end, BiConsumer<Long, byte[]> consumer) {
-        long index = log.first();
-        while (index < end) {
-            for (byte[] bytes : log.read(index, BATCH_BYTES)) {
-                if (index < end) {
-                    consumer.accept(index++, bytes);
-                }
-            }
-        }
+    /// Reads the last record of each key that is not forgotten.
+    private Stream<Entry> current() {
+        Map<String, Integer> unread = new HashMap<>();
+        file.records().forEach(bytes -> unread.merge(Entry.decode(bytes).key(), 1, Integer::sum));
+        return file.records()
+                .map(Entry::decode)
+                .filter(entry -> unread.merge(entry.key(), -1, Integer::sum) == 0 && entry.envelope().length > 0);
     }
 
-    private void scanLive(long end, Consumer<Entry> consumer) {
-        scan(end, (index, bytes) -> {
-            Entry entry = Entry.decode(bytes);
-            if (new Place(index, bytes.length).equals(places.get(entry.key()))) {
-                consumer.accept(entry);
-            }
-        });
-    }
-
-    private void place(Entry entry, long index, int bytes) {
+    private void count(Entry entry, int bytes) {
         boolean live = entry.envelope().length > 0;
-        Place before = live ? places.put(entry.key(), new Place(index, bytes)) : places.remove(entry.key());
-        liveBytes += (live ? bytes : 0) - (before == null ? 0 : before.bytes());
-        writtenBytes += bytes;
+        Integer before = live ? sizes.put(entry.key(), bytes) : sizes.remove(entry.key());
+        liveBytes += (live ? bytes : 0) - (before == null ? 0 : before);
     }
 
     void record(String key, long version, byte[] envelope) {
@@ -121,44 +105,16 @@ final class AcceptedLog {
         synchronized (pending) {
             entries = List.copyOf(pending.values());
         }
-        var batch = new Batch();
-        entries.forEach(batch::add);
-        batch.write();
+        List<byte[]> records = entries.stream().map(Entry::encode).toList();
+        log.append(records);
+        for (int i = 0; i < records.size(); i++) {
+            count(entries.get(i), records.get(i).length);
+        }
         synchronized (pending) {
             entries.forEach(entry -> pending.remove(entry.key(), entry));
         }
-        if (writtenBytes > 2 * liveBytes + SLACK_BYTES) {
-            long end = log.next();
-            scanLive(end, batch::add);
-            batch.write();
-            log.truncateBefore(end);
-            writtenBytes = liveBytes;
-        }
-    }
-
-    /// Entries that share one sync.
-    private final class Batch {
-        private final List<Entry> entries = new ArrayList<>();
-        private int bytes;
-
-        void add(Entry entry) {
-            entries.add(entry);
-            bytes += entry.envelope().length;
-            if (bytes >= BATCH_BYTES) {
-                write();
-            }
-        }
-
-        void write() {
-            if (!entries.isEmpty()) {
-                List<byte[]> records = entries.stream().map(Entry::encode).toList();
-                long first = log.append(records);
-                for (int i = 0; i < records.size(); i++) {
-                    place(entries.get(i), first + i, records.get(i).length);
-                }
-                entries.clear();
-                bytes = 0;
-            }
+        if (log.isMostlyObsolete(liveBytes)) {
+            log.compact(current().map(Entry::encode));
         }
     }
 }

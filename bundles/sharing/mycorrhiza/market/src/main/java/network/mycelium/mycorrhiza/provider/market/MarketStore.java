@@ -7,22 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import network.mycelium.mycorrhiza.core.market.context.MarketPorts;
-import network.mycelium.storage.DamagedException;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.StateLog;
 import network.mycelium.storage.Stores;
 import network.mycelium.support.loop.ControlLoop;
 import network.mycelium.wire.ProtoReader;
 import network.mycelium.wire.ProtoWriter;
 
 /// The offer, the open requests and the receipts, in memory and in a log. Each record of the log has a batch of
-/// changes,
-/// or a snapshot that replaces the earlier records. Batches are written in the background, and are retried after a
-/// failure. Thread-safe.
+/// changes, or a snapshot that replaces the earlier records. Batches are written in the background, and are retried
+/// after a failure. Thread-safe.
 final class MarketStore implements MarketPorts.Store, AutoCloseable {
-    /// A snapshot follows when the changes since the last one exceed this size and that of the snapshot.
-    static final int MIN_CHANGE_BYTES = 256 << 10;
-
     private static final String NAME = "state";
     /// Keys with this prefix are hidden from the market's state machine.
     private static final String FLAG = "flag/";
@@ -38,42 +35,34 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
         flush();
         return ControlLoop.UNTIL_WOKEN;
     });
-    private final Log log;
+    private final StateLog log;
     // Guarded by this.
     private final Map<String, byte[]> entries = new TreeMap<>();
     private final Set<String> changed = new HashSet<>();
     private final Object writing = new Object();
-    /// The bytes of changes until the next snapshot. Guarded by `writing`.
-    private long untilSnapshot;
+    /// The size of the last snapshot; 0 before the first one of this run. Guarded by `writing`.
+    private long snapshotBytes;
 
     private volatile String problem = "";
 
     /// @param network the ID of the node's network. The state of another network is dropped, because the owner has not
     ///     agreed to share with this one.
     MarketStore(Stores stores, String network) {
-        log = restore(stores);
+        log = new StateLog(stores, NAME, Log.Options.DEFAULT);
+        List<String> damage = log.replay(this::replay);
+        if (!damage.isEmpty()) {
+            // The lost record could be a pause, so the other ones do not show what the owner wants.
+            System.getLogger(MarketStore.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "The market''s state is corrupt. Repeat `market share` and the requests. {0}",
+                            damage.getFirst());
+            entries.clear();
+            stores.remove(NAME);
+        }
         if (!flag("network/" + network)) {
             entries.clear();
             entries.put(FLAG + "network/" + network, new byte[0]);
-        }
-    }
-
-    private Log restore(Stores stores) {
-        Log stored = stores.log(NAME, Log.Options.DEFAULT);
-        try {
-            for (long index = stored.first(); index < stored.next(); ) {
-                List<byte[]> records = stored.read(index, MIN_CHANGE_BYTES);
-                records.forEach(this::replay);
-                index += records.size();
-            }
-            return stored;
-        } catch (DamagedException | IllegalArgumentException e) {
-            // The lost record could be a pause, so the earlier ones do not show what the owner wants.
-            System.getLogger(MarketStore.class.getName())
-                    .log(Level.WARNING, "The market's state is corrupt. Repeat `market share` and the requests.", e);
-            entries.clear();
-            stores.remove(NAME);
-            return stores.log(NAME, Log.Options.DEFAULT);
         }
     }
 
@@ -132,7 +121,7 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
     /// Makes all changes durable together. The first write of a run is a snapshot.
     void flush() {
         synchronized (writing) {
-            boolean snapshot = untilSnapshot <= 0;
+            boolean snapshot = snapshotBytes == 0 || log.isMostlyObsolete(snapshotBytes);
             Set<String> batch;
             byte[] record;
             synchronized (this) {
@@ -144,11 +133,11 @@ final class MarketStore implements MarketPorts.Store, AutoCloseable {
                 changed.clear();
             }
             try {
-                long index = log.append(record);
                 if (snapshot) {
-                    log.truncateBefore(index);
+                    snapshotBytes = log.compact(Stream.of(record));
+                } else {
+                    log.append(List.of(record));
                 }
-                untilSnapshot = snapshot ? Math.max(MIN_CHANGE_BYTES, record.length) : untilSnapshot - record.length;
                 problem = "";
             } catch (RuntimeException e) {
                 problem = e.toString();

@@ -42,7 +42,7 @@ class MarketStoreTest {
                 assertThat(disk.records.values().stream()
                                 .mapToInt(record -> record.length)
                                 .sum())
-                        .isLessThan(2 * MarketStore.MIN_CHANGE_BYTES);
+                        .isLessThan(512 << 10);
             }
             if (step % 1500 == 0) {
                 store = open();

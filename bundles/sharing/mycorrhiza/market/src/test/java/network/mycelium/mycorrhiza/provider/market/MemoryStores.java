@@ -16,15 +16,20 @@ final class MemoryStores {
     private final Log log = Fakes.of(
             Log.class,
             Map.of(
-                    "first", _ -> records.isEmpty() ? 1L : records.firstKey(),
-                    "next", _ -> next(),
-                    "read", a -> List.of(records.get((Long) a.getFirst())),
-                    "append", a -> append((byte[]) a.getFirst()),
+                    "first",
+                    _ -> records.isEmpty() ? 1L : records.firstKey(),
+                    "next",
+                    _ -> next(),
+                    "read",
+                    a -> List.of(records.get((Long) a.getFirst())),
+                    "append",
+                    a -> append((List<?>) a.getFirst()),
+                    "damage",
+                    _ -> List.of(),
                     "truncateBefore",
-                            Fakes.doing(
-                                    a -> records.headMap((Long) a.getFirst()).clear())));
+                    Fakes.doing(a -> records.headMap((Long) a.getFirst()).clear())));
 
-    final Stores stores = Fakes.of(Stores.class, Map.of("log", _ -> log, "remove", _ -> {
+    final Stores stores = Fakes.of(Stores.class, Map.of("log", _ -> log, "close", _ -> true, "remove", _ -> {
         records.clear();
         return true;
     }));
@@ -33,12 +38,12 @@ final class MemoryStores {
         return records.isEmpty() ? 1 : records.lastKey() + 1;
     }
 
-    private long append(byte[] record) {
+    private long append(List<?> added) {
         if (full) {
             throw new StorageException("The disk is full.", null);
         }
         long index = next();
-        records.put(index, record);
+        added.forEach(record -> records.put(next(), (byte[]) record));
         return index;
     }
 }

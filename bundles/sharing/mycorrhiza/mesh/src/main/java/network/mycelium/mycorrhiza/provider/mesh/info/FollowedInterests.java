@@ -7,39 +7,38 @@ import java.util.Set;
 import java.util.TreeSet;
 import network.mycelium.mycorrhiza.provider.mesh.topology.MeshView;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.SavedValue;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
 
-/// The interests that `info follow` added to this node's card. The last record of a log lists them, so a node that has
-/// no packets does not load the database. Thread-safe.
+/// The interests that `info follow` added to this node's card. They are not in the database, so a node that has
+/// no packets does not load it. Thread-safe.
 final class FollowedInterests {
-    private final Stores stores;
+    private final SavedValue saved;
     private final MeshView view;
     private Set<String> names = Set.of();
 
     FollowedInterests(Stores stores, MeshView view) {
-        this.stores = stores;
+        saved = new SavedValue(stores, "interests", new Log.Options(1 << 20));
         this.view = view;
-    }
-
-    private Log log() {
-        return stores.log("interests", new Log.Options(1 << 20));
     }
 
     /// Puts the stored interests on the card. A failure does not stop the delivery of other packets.
     synchronized void restore() {
-        try {
-            Log log = log();
-            if (log.next() > log.first()) {
-                String last = new String(log.read(log.next() - 1, 1).getFirst(), UTF_8);
-                names = new TreeSet<>(
-                        last.lines().filter(name -> !name.isEmpty()).toList());
-                view.interests(names);
-            }
-        } catch (StorageException | IllegalArgumentException e) {
+        saved.read(this::show).ifPresent(stored -> names = stored);
+        if (saved.problem().isPresent()) {
             System.getLogger(FollowedInterests.class.getName())
-                    .log(Level.WARNING, "the interests were not restored; run `info follow` again", e);
+                    .log(Level.WARNING, "the interests were not restored; run `info follow` again");
         }
+    }
+
+    private Set<String> show(byte[] stored) {
+        Set<String> read = new TreeSet<>(new String(stored, UTF_8)
+                .lines()
+                .filter(name -> !name.isEmpty())
+                .toList());
+        view.interests(read);
+        return read;
     }
 
     synchronized void add(String name) {
@@ -61,8 +60,7 @@ final class FollowedInterests {
         // The card validates the names.
         view.interests(changed);
         try {
-            Log log = log();
-            log.truncateBefore(log.append((String.join("\n", changed) + "\n").getBytes(UTF_8)));
+            saved.write((String.join("\n", changed) + "\n").getBytes(UTF_8));
         } catch (StorageException e) {
             view.interests(names);
             throw e;

@@ -52,16 +52,22 @@ final class TestNode implements OptionalServices, MeshView, AutoCloseable {
     private final Log log = Fakes.of(
             Log.class,
             Map.of(
-                    "first", _ -> 0L,
-                    "next", _ -> (long) records.size(),
-                    "read", _ -> List.of(records.getLast()),
-                    "truncateBefore", Fakes.doing(_ -> {}),
+                    "first",
+                    _ -> 0L,
+                    "damage",
+                    _ -> List.of(),
+                    "next",
+                    _ -> (long) records.size(),
+                    "read",
+                    _ -> List.of(records.getLast()),
+                    "truncateBefore",
+                    Fakes.doing(_ -> {}),
                     "append",
-                            a -> {
-                                records.add((byte[]) a.getFirst());
-                                return records.size() - 1L;
-                            }));
-    private final Stores stores = Fakes.of(Stores.class, Map.of("log", _ -> log));
+                    a -> {
+                        ((List<?>) a.getFirst()).forEach(record -> records.add((byte[]) record));
+                        return records.size() - 1L;
+                    }));
+    private final Stores stores = Fakes.of(Stores.class, Map.of("log", _ -> log, "close", _ -> true));
     private volatile NodeCard card;
     private volatile Topic.Validator validator;
 

@@ -1,4 +1,4 @@
-package network.mycelium.telemetry.provider.collect;
+package network.mycelium.storage.provider.stores;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.mycelium.node.Fakes;
 import network.mycelium.storage.Log;
+import network.mycelium.storage.SavedValue;
 import network.mycelium.storage.StorageException;
 import network.mycelium.storage.Stores;
-import network.mycelium.storage.provider.stores.TestStores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
