@@ -145,4 +145,26 @@ class SharedMechanismsIT {
         assertThat(filesWith("meminfo\"|\"MemTotal|proc/stat\"|getSystemLoadAverage|\"renderD"))
                 .containsExactlyInAnyOrder("HostProbe", "HostSensors", "ProcMetrics");
     }
+
+    /// The others are journals of consensus and blocks, and logs that drop their oldest records.
+    @Test
+    void one_class_compacts_small_state_in_a_log() throws IOException {
+        assertThat(filesWith("\\.truncateBefore\\(\\w"))
+                .containsExactlyInAnyOrder(
+                        "StateLog",
+                        "BlockJournal",
+                        "RefusalLog",
+                        "BlockLog",
+                        "SeriesStore",
+                        "StreamLog",
+                        "StreamRecords");
+    }
+
+    @Test
+    void the_director_names_the_live_members_that_run_a_component() throws IOException {
+        assertThat(filesWith("nodes\\(\\)\\.stream\\(\\)\\s*\\.filter\\([\\w.]*NodeReport::alive\\)"))
+                .containsExactly("Director");
+        assertThat(filesWith("&&\\s*\\w+\\.state\\(\\)\\.equals\\(\"ACTIVE\"\\)"))
+                .containsExactly("Director");
+    }
 }

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import network.mycelium.component.Director;
-import network.mycelium.component.Director.NodeReport;
 import network.mycelium.identity.Member;
 import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.libp2p.PeerId;
@@ -48,8 +47,7 @@ record Nodes(NetworkIdentity identity, Director director, PeerId peer) {
     }
 
     boolean isReachable(Member member) {
-        return director.nodes().stream()
-                .filter(NodeReport::alive)
+        return director.liveNodes().stream()
                 .anyMatch(node -> node.peer().equals(member.peer().toString()));
     }
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import network.mycelium.component.Directive;
 import network.mycelium.component.director.member.LiveMember;
 import network.mycelium.component.director.member.NetworkView;
@@ -56,12 +55,13 @@ final class SpareNodes {
 
     /// Members that run the component come first, so a new member displaces none that has data.
     private static List<String> chosen(String component, Collection<LiveMember> living) {
-        Map<String, LiveMember> able = living.stream()
+        List<LiveMember> able = living.stream()
                 .filter(one -> one.accepts(component) && !one.maintained())
-                .collect(Collectors.toMap(LiveMember::peer, one -> one));
-        return Rendezvous.order(component, able.keySet()).stream()
-                .sorted(Comparator.comparing(peer -> !able.get(peer).runs(component)))
+                .toList();
+        return Rendezvous.order(component, able, LiveMember::peer).stream()
+                .sorted(Comparator.comparing(one -> !one.runs(component)))
                 .limit(NODES)
+                .map(LiveMember::peer)
                 .toList();
     }
 }

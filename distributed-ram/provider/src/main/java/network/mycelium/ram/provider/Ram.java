@@ -89,9 +89,7 @@ public final class Ram implements Replication, UnusableSettings {
         return new RamNode.Members() {
             @Override
             public boolean isTrusted(PeerId peer) {
-                return identity.member(peer)
-                        .filter(member -> !member.revoked() && member.access().compareTo(Access.STANDARD) >= 0)
-                        .isPresent();
+                return identity.hasAccess(peer, Access.STANDARD);
             }
 
             @Override

@@ -12,8 +12,8 @@ record PeerAccess(NetworkIdentity identity, Access least) implements Predicate<P
     public boolean test(PeerId peer) {
         return identity.network().isEmpty()
                 || identity.member(peer)
-                        .filter(member -> !member.revoked() && member.peer().equals(peer))
-                        .filter(member -> member.access().compareTo(least) >= 0)
+                        .filter(member ->
+                                member.hasAccess(least) && member.peer().equals(peer))
                         .isPresent();
     }
 }

@@ -41,9 +41,7 @@ record OtherMember(Host host, NetworkIdentity identity, PeerId peer) implements 
 
     @Override
     public boolean isOperator() {
-        return identity.member(peer)
-                .filter(member -> !member.revoked() && member.access() == Access.FULL)
-                .isPresent();
+        return identity.hasAccess(peer, Access.FULL);
     }
 
     @Override

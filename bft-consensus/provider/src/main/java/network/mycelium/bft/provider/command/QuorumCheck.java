@@ -97,8 +97,7 @@ public final class QuorumCheck implements HealthCheck {
     private String replacement(Validators validators, List<Key> gone) {
         Trust here = trust;
         List<String> spare = identity.members().stream()
-                .filter(member -> !member.revoked()
-                        && member.access().compareTo(Access.STANDARD) >= 0
+                .filter(member -> member.hasAccess(Access.STANDARD)
                         && validators.indexOf(Key.of(member.peer())) < 0
                         && presence.state(member.peer()) == Presence.State.ALIVE)
                 .sorted(Comparator.comparingDouble((Member member) ->

@@ -1,7 +1,6 @@
 package network.mycelium.component.director.command;
 
 import network.mycelium.component.Director;
-import network.mycelium.component.Director.NodeReport;
 import network.mycelium.component.Management;
 import network.mycelium.component.Management.Standing;
 import network.mycelium.node.status.StatusLine;
@@ -35,7 +34,7 @@ public final class PhaseLine implements StatusLine {
         }
         // This node hears itself.
         long others = there.nodes().size() - 1L;
-        long heard = there.nodes().stream().filter(NodeReport::alive).count() - 1;
+        long heard = there.liveNodes().size() - 1L;
         return switch (there.stage()) {
             case DISCOVERY -> "discovery: none of %d other members is reachable yet".formatted(others);
             case REGISTRATION ->

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import network.mycelium.identity.Rendezvous;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Multihash;
@@ -40,10 +39,8 @@ final class Keepers {
     }
 
     private List<PeerId> choose(int part) {
-        Map<String, PeerId> byName = members.stream().collect(Collectors.toMap(PeerId::toString, peer -> peer));
-        return Rendezvous.order("ipfs providers %02x".formatted(part), byName.keySet()).stream()
+        return Rendezvous.order("ipfs providers %02x".formatted(part), members, PeerId::toString).stream()
                 .limit(ASKED)
-                .map(byName::get)
                 .toList();
     }
 }

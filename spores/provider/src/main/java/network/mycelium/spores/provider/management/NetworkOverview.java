@@ -40,9 +40,6 @@ final class NetworkOverview implements Duty {
     }
 
     private static boolean runs(NodeReport node, Directive directive) {
-        return directive.count() == Directive.ON_DEMAND
-                || node.components().stream()
-                        .anyMatch(one -> one.component().equals(directive.component())
-                                && one.state().equals("ACTIVE"));
+        return directive.count() == Directive.ON_DEMAND || node.runs(directive.component());
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.component.Director;
-import network.mycelium.component.Director.NodeReport;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Charters.Operator;
 import network.mycelium.identity.IdentityException;
@@ -101,8 +100,7 @@ public record NetworkClusterView(
 
     @Override
     public List<Neighbour> neighbours() {
-        return director.nodes().stream()
-                .filter(NodeReport::alive)
+        return director.liveNodes().stream()
                 .map(node -> new Neighbour(
                         node.peer(),
                         node.name(),
@@ -130,9 +128,8 @@ public record NetworkClusterView(
     @Override
     public boolean belongs(String peer) {
         return member(peer)
-                .filter(member -> !member.revoked()
-                        && member.peer().toString().equals(peer)
-                        && member.access().compareTo(Access.STANDARD) >= 0)
+                .filter(member -> member.hasAccess(Access.STANDARD)
+                        && member.peer().toString().equals(peer))
                 .isPresent();
     }
 

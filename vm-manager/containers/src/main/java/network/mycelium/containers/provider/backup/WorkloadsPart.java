@@ -157,10 +157,8 @@ public final class WorkloadsPart implements BackupPart {
     private boolean isMine(String name) {
         try {
             VolumeRecord record = copies.record(name);
-            Set<String> reachable = director.nodes().stream()
-                    .filter(NodeReport::alive)
-                    .map(NodeReport::peer)
-                    .collect(Collectors.toSet());
+            Set<String> reachable =
+                    director.liveNodes().stream().map(NodeReport::peer).collect(Collectors.toSet());
             return Stream.concat(Stream.of(record.writer()), record.inSync().stream())
                     .filter(peer -> record.inSync().contains(peer) && reachable.contains(peer))
                     .findFirst()

@@ -69,8 +69,7 @@ record MachineList(
         if (directive.count() == 0) {
             return "stopped";
         }
-        Stream<String> reported = changes.director().nodes().stream()
-                .filter(node -> node.alive())
+        Stream<String> reported = changes.director().liveNodes().stream()
                 .flatMap(node -> node.components().stream()
                         .filter(one -> one.component().equals(directive.key())
                                 && !one.problem().isEmpty())

@@ -108,8 +108,8 @@ record VolumeChoice(
                                 .filter(each -> each.kind() == Volume.Kind.LOCAL)
                                 .isPresent()
                         || HostMounts.written(one).stream().anyMatch(new SharedData(name, true)::overlaps))
-                .min(Comparator.comparing(one -> director.nodes().stream()
-                        .anyMatch(node -> node.alive() && owners(one, 0).contains(node.peer()))));
+                .min(Comparator.comparing(one -> director.liveNodes().stream()
+                        .anyMatch(node -> owners(one, 0).contains(node.peer()))));
     }
 
     private String undeployed(Arguments a, String name, NodeReport node) throws IOException, CommandException {

@@ -62,10 +62,9 @@ public final class ReportedProblems {
         if (!node.alive()) {
             return "the node is unreachable";
         }
-        boolean runsContainers = node.components().stream()
-                .anyMatch(one -> one.component().equals(Directed.COMPONENT)
-                        && one.state().equals("ACTIVE"));
-        return runsContainers ? "it announces no ready replica" : "the component containers has not started";
+        return node.runs(Directed.COMPONENT)
+                ? "it announces no ready replica"
+                : "the component containers has not started";
     }
 
     /// The nodes that have not turned a deployment down. The others do not matter once all its replicas serve.

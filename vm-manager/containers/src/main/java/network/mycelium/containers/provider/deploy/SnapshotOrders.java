@@ -63,10 +63,8 @@ public record SnapshotOrders(Director director, DeploymentDirectives directing, 
     /// @param out told of nodes that do not answer; null to tell nothing
     private List<Found> find(String instance, PrintStream out) throws InterruptedException {
         List<Found> all = new ArrayList<>();
-        for (NodeReport node : director.nodes()) {
-            if (node.alive()
-                    && node.components().stream()
-                            .anyMatch(running -> running.component().equals(Directed.COMPONENT))) {
+        for (NodeReport node : director.liveNodes()) {
+            if (node.has(Directed.COMPONENT)) {
                 try {
                     if (asking.order(node.peer(), instance, "snapshots") instanceof List<?> found) {
                         found.forEach(each -> all.add(found(node, each)));

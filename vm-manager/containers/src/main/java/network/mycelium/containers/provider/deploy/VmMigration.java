@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
@@ -85,7 +84,7 @@ public record VmMigration(
 
     private boolean isAvailable(String instance, String target) {
         return !excludes.test(changes.directing().named(instance), target)
-                && living().stream()
+                && changes.director().liveNodes().stream()
                         .anyMatch(node ->
                                 node.peer().equals(target) && node.maintenance().isEmpty());
     }
@@ -111,12 +110,8 @@ public record VmMigration(
                         "%s has not started yet, or its node runs an older version.".formatted(instance)));
     }
 
-    private List<NodeReport> living() {
-        return changes.director().nodes().stream().filter(NodeReport::alive).toList();
-    }
-
     private String peer(String to) {
-        NodeReport target = living().stream()
+        NodeReport target = changes.director().liveNodes().stream()
                 .filter(node -> node.name().equals(to) || node.peer().equals(to))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no node %s now; there are: %s."
@@ -124,7 +119,9 @@ public record VmMigration(
                                 to,
                                 String.join(
                                         ", ",
-                                        living().stream().map(NodeReport::name).toList()))));
+                                        changes.director().liveNodes().stream()
+                                                .map(NodeReport::name)
+                                                .toList()))));
         if (target.maintenance().isPresent()) {
             throw new IllegalArgumentException("%s is in maintenance; end that first.".formatted(to));
         }
@@ -132,7 +129,7 @@ public record VmMigration(
     }
 
     private String target(StateBinding binding, String instance) {
-        return living().stream()
+        return changes.director().liveNodes().stream()
                 .filter(node -> node.maintenance().isEmpty() && !node.peer().equals(binding.owner()))
                 .filter(node -> unfit(node, instance).isEmpty())
                 .min(Comparator.comparing(
@@ -177,7 +174,7 @@ public record VmMigration(
             } else {
                 Map<?, ?> status = status(from, instance);
                 if ("".equals(status.get("target")) && Boolean.TRUE.equals(status.get("owner"))) {
-                    String why = living().stream()
+                    String why = changes.director().liveNodes().stream()
                             .filter(node -> node.peer().equals(target))
                             .flatMap(node -> unfit(node, instance).stream())
                             .map(problem -> "cannot run it: " + problem)

@@ -145,11 +145,7 @@ record VolumeChanges(Director director, InstanceStates states) {
     }
 
     private boolean staysOnItsNode(Directive directive) {
-        List<String> serving = director.nodes().stream()
-                .filter(node -> node.alive()
-                        && node.components().stream()
-                                .anyMatch(one -> one.component().equals(directive.key())
-                                        && one.state().equals("ACTIVE")))
+        List<String> serving = director.liveNodesRunning(directive.key()).stream()
                 .map(Director.NodeReport::peer)
                 .toList();
         return serving.size() == 1

@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import network.mycelium.component.Director;
-import network.mycelium.component.Director.NodeReport;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Reference;
 import network.mycelium.containers.provider.Engine;
-import network.mycelium.containers.provider.directive.Directed;
 
 /// Asks other nodes whether they have an image.
 public record ImageHolders(Engine engine, Director director) {
@@ -18,21 +16,10 @@ public record ImageHolders(Engine engine, Director director) {
         return Reference.parse(image);
     }
 
-    /// The live members that run this component.
-    static List<NodeReport> running(Director director) {
-        return director.nodes().stream()
-                .filter(node -> node.alive()
-                        && node.components().stream()
-                                .anyMatch(one -> one.component().equals(Directed.COMPONENT)
-                                        && one.state().equals("ACTIVE")))
-                .toList();
-    }
-
     /// Whether another live member could store images.
     boolean hasOtherNodes() {
-        return director.nodes().stream()
-                .anyMatch(node -> node.alive()
-                        && node.maintenance().isEmpty()
+        return director.liveNodes().stream()
+                .anyMatch(node -> node.maintenance().isEmpty()
                         && !node.peer().equals(engine.node())
                         && engine.runsComponents(node.peer()));
     }

@@ -165,11 +165,12 @@ public final class ImageReplicator implements HealthCheck {
 
     private List<String> nodes() {
         Set<String> nodes = new HashSet<>(Set.of(engine.node()));
-        ImageHolders.running(director).forEach(node -> nodes.add(node.peer()));
+        director.liveNodesRunning(Directed.COMPONENT).forEach(node -> nodes.add(node.peer()));
         return new ArrayList<>(nodes);
     }
 
-    private static List<String> keepers(String image, List<String> nodes) {
+    /// Not the order of `Rendezvous`, because nodes of earlier releases must choose the same keepers.
+    static List<String> keepers(String image, List<String> nodes) {
         return nodes.stream()
                 .map(node -> Map.entry(
                         node, Digest.of((node + image).getBytes(UTF_8)).hex()))

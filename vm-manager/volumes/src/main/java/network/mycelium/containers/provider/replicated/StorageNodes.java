@@ -85,9 +85,7 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
     }
 
     boolean isOperator(String peer) {
-        return member(peer)
-                .filter(one -> !one.revoked() && one.access() == Access.FULL)
-                .isPresent();
+        return member(peer).filter(one -> one.hasAccess(Access.FULL)).isPresent();
     }
 
     /// Whether the volume's signed deployment may run on a node.
@@ -102,8 +100,7 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
     }
 
     private static boolean selects(Directive.Selector selector, Member member, Collection<String> roles) {
-        return !member.revoked()
-                && member.access().compareTo(Access.STANDARD) >= 0
+        return member.hasAccess(Access.STANDARD)
                 // An unreachable node reports no architecture.
                 && selector.nodes().selects(roles, member.labels());
     }
@@ -114,10 +111,7 @@ record StorageNodes(Director director, NetworkIdentity identity, String self) {
     }
 
     Set<String> reachable() {
-        return director.nodes().stream()
-                .filter(NodeReport::alive)
-                .map(NodeReport::peer)
-                .collect(Collectors.toSet());
+        return director.liveNodes().stream().map(NodeReport::peer).collect(Collectors.toSet());
     }
 
     /// Where the copies of a volume may be.

@@ -246,8 +246,8 @@ public final class UnmountedVolumes implements DrainParticipant {
     @Override
     public List<Remaining> remaining() {
         loop.wakeSpaced(Duration.ofSeconds(1));
-        Set<String> staying = copies.nodes.director().nodes().stream()
-                .filter(node -> node.alive() && node.maintenance().isEmpty())
+        Set<String> staying = copies.nodes.director().liveNodes().stream()
+                .filter(node -> node.maintenance().isEmpty())
                 .map(NodeReport::peer)
                 .filter(peer -> !peer.equals(copies.nodes.self()))
                 .collect(Collectors.toSet());

@@ -110,12 +110,9 @@ public final class Reservations {
                 .map(Connection::peer)
                 .filter(peer -> !relays.containsKey(peer) || relays.get(peer).failures == 0 || isDue(relays.get(peer)))
                 .toList();
-        List<String> order = Rendezvous.order(
-                host.id().toString(), usable.stream().map(PeerId::toString).toList());
-        return usable.stream()
+        return Rendezvous.order(host.id().toString(), usable, PeerId::toString).stream()
                 .sorted(Comparator.comparing((PeerId peer) -> Hosts.offers(host, peer, CircuitTransport.STOP))
-                        .thenComparing(peer -> !relays.containsKey(peer) || !relays.get(peer).chosen)
-                        .thenComparingInt(peer -> order.indexOf(peer.toString())))
+                        .thenComparing(peer -> !relays.containsKey(peer) || !relays.get(peer).chosen))
                 .limit(WANTED)
                 .collect(Collectors.toSet());
     }

@@ -5,9 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.mycelium.capsules.Capsule;
@@ -93,17 +91,11 @@ final class CapsuleNode implements AutoCloseable, MetricSource, HealthCheck {
 
     /// The live members that may exchange capsules. Each node has its own stable order, which spreads the requests.
     private List<PeerId> reachable() {
-        Map<String, PeerId> peers = new HashMap<>();
-        for (PeerId peer : present.get()) {
-            signers.identity()
-                    .member(peer)
-                    .filter(member -> !peer.equals(signers.self()) && !member.revoked())
-                    .filter(member -> member.access().compareTo(Access.STANDARD) >= 0)
-                    .ifPresent(_ -> peers.put(peer.toString(), peer));
-        }
-        return Rendezvous.order("capsules/" + signers.self(), peers.keySet()).stream()
-                .map(peers::get)
+        List<PeerId> peers = present.get().stream()
+                .filter(peer ->
+                        !peer.equals(signers.self()) && signers.identity().hasAccess(peer, Access.STANDARD))
                 .toList();
+        return Rendezvous.order("capsules/" + signers.self(), peers, PeerId::toString);
     }
 
     /// The capsule that a user names, from a peer if necessary.

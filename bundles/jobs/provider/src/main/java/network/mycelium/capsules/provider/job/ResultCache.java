@@ -7,10 +7,12 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
@@ -205,20 +207,19 @@ final class ResultCache {
     }
 
     /// The other members among the first three in the action's rendezvous order.
-    private List<PeerId> keepers(Cid action, Map<String, PeerId> byText) {
-        return Rendezvous.order(action.toString(), byText.keySet()).stream()
+    private List<PeerId> keepers(Cid action, Set<PeerId> all) {
+        return Rendezvous.order(action.toString(), all, PeerId::toString).stream()
                 .limit(KEEPERS)
-                .map(byText::get)
                 .filter(peer -> !peer.equals(members.self()))
                 .toList();
     }
 
     private <T> Map<PeerId, List<T>> byKeeper(List<T> items, Function<T, Cid> action, List<PeerId> peers) {
-        Map<String, PeerId> byText = new HashMap<>(Map.of(members.self().toString(), members.self()));
-        peers.forEach(peer -> byText.put(peer.toString(), peer));
+        Set<PeerId> all = new HashSet<>(peers);
+        all.add(members.self());
         Map<PeerId, List<T>> shares = new HashMap<>();
         for (T item : peers.isEmpty() ? List.<T>of() : items) {
-            keepers(action.apply(item), byText)
+            keepers(action.apply(item), all)
                     .forEach(keeper -> shares.computeIfAbsent(keeper, _ -> new ArrayList<>())
                             .add(item));
         }

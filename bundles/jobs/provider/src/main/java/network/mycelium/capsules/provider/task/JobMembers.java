@@ -38,8 +38,7 @@ public record JobMembers(PeerId self, NetworkIdentity identity) {
 
     public boolean hasAccess(PeerId peer, Access least) {
         return identity.member(peer)
-                .filter(member -> !member.revoked() && member.peer().equals(peer))
-                .filter(member -> member.access().compareTo(least) >= 0)
+                .filter(member -> member.hasAccess(least) && member.peer().equals(peer))
                 .isPresent();
     }
 }

@@ -111,8 +111,7 @@ public final class RunnerDirectory {
     private void readAnnouncements() {
         Map<PeerId, Optional<String>> architectures = new LinkedHashMap<>();
         director.get().stream()
-                .flatMap(current -> current.nodes().stream())
-                .filter(report -> report.status().containsKey(STATUS_LINE))
+                .flatMap(current -> current.liveNodesAnnouncing(STATUS_LINE).stream())
                 .forEach(report -> architectures.put(PeerId.parse(report.peer()), Architectures.find(report)));
         architectures.remove(members.self());
         announced = new Announced(List.copyOf(architectures.keySet()), architectures, System.nanoTime());

@@ -290,10 +290,10 @@ class LoneJobTest {
     void the_queue_reads_and_writes_the_records_of_earlier_releases() {
         // REMOVED, of the job `ab`.
         String stored = "080512026162";
-        Log log = node.jobs.services.stores().log(QueueLog.NAME, Log.Options.DEFAULT);
+        Log log = node.stores.stores().log(QueueLog.NAME, Log.Options.DEFAULT);
         log.append(HexFormat.of().parseHex(stored));
         List<QueueRecord> read = new ArrayList<>();
-        try (var queue = new QueueLog(node.jobs.services, read::stream)) {
+        try (var queue = new QueueLog(node.capsules.capsules(), node.stores.stores(), read::stream)) {
             queue.replay(read::add);
             queue.append(read.getFirst(), () -> {});
 

@@ -201,7 +201,7 @@ final class TestJobNetwork implements AutoCloseable {
         /// The roots that guests may download from this node now.
         final List<Cid> shown = new CopyOnWriteArrayList<>();
 
-        private final TestStores stores;
+        final TestStores stores;
         final TestCapsuleNode capsules;
         private final Market ownMarket;
 

@@ -37,11 +37,10 @@ record AlertMembers(Members peers, NetworkIdentity identity, BooleanSupplier set
             // A node without a network evaluates all of its rules.
             return peer.equals(self()) ? Rights.ALL : Rights.NONE;
         }
-        Access access = member.get().access();
-        if (access.compareTo(Access.STANDARD) >= 0) {
+        if (member.get().hasAccess(Access.STANDARD)) {
             return Rights.ALL;
         }
-        return access.compareTo(Access.READ_ONLY) >= 0 ? Rights.OWN : Rights.NONE;
+        return member.get().hasAccess(Access.READ_ONLY) ? Rights.OWN : Rights.NONE;
     }
 
     @Override

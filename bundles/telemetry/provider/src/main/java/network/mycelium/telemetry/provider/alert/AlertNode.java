@@ -158,10 +158,8 @@ final class AlertNode implements AlertEngine.Ports, AutoCloseable {
 
     /// The `for` of `MemberDown` starts when a member goes, not up to an interval later.
     private void evaluateIfMembersDiffer(Director director) {
-        List<String> present = director.nodes().stream()
-                .filter(Director.NodeReport::alive)
-                .map(Director.NodeReport::peer)
-                .toList();
+        List<String> present =
+                director.liveNodes().stream().map(Director.NodeReport::peer).toList();
         if (!present.equals(living)) {
             living = present;
             engine.evaluateSoon(BuiltInRules.MEMBERS);

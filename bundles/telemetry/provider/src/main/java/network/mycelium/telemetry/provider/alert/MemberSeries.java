@@ -82,7 +82,7 @@ final class MemberSeries {
             values.put(Labels.of(Labels.NAME, SLOW, Labels.NODE, node.name()), isSlow(node) ? 1.0 : 0);
             values.put(
                     Labels.of(Labels.NAME, MAINTENANCE, Labels.NODE, node.name()),
-                    NodeDrain.isInMaintenance(node, Instant.ofEpochMilli(time)) ? 1.0 : 0);
+                    node.isInMaintenance(Instant.ofEpochMilli(time)) ? 1.0 : 0);
         }
         List<Director.NodeReport> living =
                 nodes.stream().filter(Director.NodeReport::alive).toList();

@@ -22,16 +22,12 @@ final class NodeDrain {
 
     private NodeDrain() {}
 
-    static boolean isInMaintenance(Director.NodeReport node, Instant now) {
-        return node.maintenance().filter(now::isBefore).isPresent();
-    }
-
     /// @param rules those with `action: drain`
     /// @return whether it started maintenance
     static boolean apply(Director director, String self, List<MergedAlerts.RuleState> rules, Instant now) {
         List<Director.NodeReport> reports = director.nodes();
         List<DrainPolicy.Node> nodes = reports.stream()
-                .map(node -> new DrainPolicy.Node(node.name(), node.alive(), isInMaintenance(node, now)))
+                .map(node -> new DrainPolicy.Node(node.name(), node.alive(), node.isInMaintenance(now)))
                 .toList();
         Optional<Alert> cause = DrainPolicy.cause(self, rules, nodes, now);
         Instant until = reports.stream()

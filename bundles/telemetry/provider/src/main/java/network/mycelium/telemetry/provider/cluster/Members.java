@@ -22,10 +22,7 @@ public interface Members {
     /// The living members in rendezvous order for a subject. The list always includes this node.
     default List<Peer> order(String subject) {
         List<Peer> living = all().stream().filter(Peer::alive).toList();
-        List<String> ids = living.stream().map(peer -> peer.id().toString()).toList();
-        return Rendezvous.order(subject, ids).stream()
-                .map(id -> living.get(ids.indexOf(id)))
-                .toList();
+        return Rendezvous.order(subject, living, peer -> peer.id().toString());
     }
 
     /// Calls a listener when a member may have come or gone. It must not block.

@@ -122,21 +122,17 @@ public final class NetworkMembers implements Members {
         if (id.equals(host.id())) {
             return Optional.empty();
         }
-        List<String> states = report.components().stream()
-                .filter(running -> running.component().equals(COMPONENT))
-                .map(Director.Running::state)
-                .toList();
         boolean offers = host.connection(id).isPresent()
                 && host.peer(id)
                         .filter(known -> known.protocols().contains(PROTOCOL))
                         .isPresent();
-        if (report.alive() && (offers || states.contains("ACTIVE"))) {
+        if (report.alive() && (offers || report.runs(COMPONENT))) {
             lastAlive.put(id, now);
             return Optional.of(new Peer(id, report.name(), true));
         }
         // After its own restart, this node has no report of a member that is down.
         boolean unknown = directed && !report.alive() && report.components().isEmpty();
-        return !states.isEmpty() || unknown || lastAlive.containsKey(id)
+        return report.has(COMPONENT) || unknown || lastAlive.containsKey(id)
                 ? Optional.of(new Peer(id, report.name(), false))
                 : Optional.empty();
     }

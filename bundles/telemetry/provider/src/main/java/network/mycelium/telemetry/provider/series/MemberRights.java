@@ -15,18 +15,12 @@ import network.mycelium.telemetry.series.Labels;
 /// What other members may contribute to this node's series and queries.
 record MemberRights(NetworkIdentity identity) {
     boolean mayRead(PeerId peer) {
-        return has(peer, Access.READ_ONLY);
+        return identity.hasAccess(peer, Access.READ_ONLY);
     }
 
     /// Whether a member may report about others. Remote write requires the same access.
     boolean isTrusted(PeerId peer) {
-        return has(peer, Access.STANDARD);
-    }
-
-    private boolean has(PeerId peer, Access access) {
-        return identity.member(peer)
-                .filter(member -> !member.revoked() && member.access().compareTo(access) >= 0)
-                .isPresent();
+        return identity.hasAccess(peer, Access.STANDARD);
     }
 
     /// Decodes a member's segment, without the series that the member may not report.

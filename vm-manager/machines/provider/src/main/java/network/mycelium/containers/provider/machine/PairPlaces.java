@@ -115,11 +115,8 @@ final class PairPlaces {
 
     /// Whether two others run it and have its copy, so that this node is one too many.
     synchronized boolean isSpare() {
-        long having = director.nodes().stream()
-                .filter(node -> node.alive() && !node.peer().equals(self.toString()))
-                .flatMap(node -> node.components().stream())
-                .filter(running ->
-                        running.component().equals(key) && running.state().equals("ACTIVE"))
+        long having = director.liveNodesRunning(key).stream()
+                .filter(node -> !node.peer().equals(self.toString()))
                 .count();
         return served.is(having >= PAIR, nanos.getAsLong(), HEARD) && having >= PAIR;
     }

@@ -69,7 +69,7 @@ final class TrustedSeeds {
     }
 
     private static boolean maySign(Member member) {
-        return !member.revoked() && member.access().compareTo(Access.STANDARD) >= 0;
+        return member.hasAccess(Access.STANDARD);
     }
 
     /// The highest that this node ever believed in, also if the signer has lost its word since.

@@ -75,9 +75,7 @@ record TicketRedemption(Host host, Envelopes envelopes, Sealing sealing, Network
     /// The level is all that a bridge requires. The ticket is the issuer's to judge.
     @Override
     public Optional<String> refusal(Grant grant, byte[] request) {
-        boolean isOperator = identity.member(issuer(request))
-                .filter(member -> !member.revoked() && member.access() == Access.FULL)
-                .isPresent();
+        boolean isOperator = identity.hasAccess(issuer(request), Access.FULL);
         return isOperator ? Optional.empty() : Optional.of("The ticket's issuer is not an operator of that network.");
     }
 

@@ -31,21 +31,16 @@ record MarketMembers(List<MarketMember> order, boolean selfInMaintenance) {
             boolean groupByInviter) {
         String self = host.id().toString();
         Map<String, String> roles = new HashMap<>();
-        boolean maintenance = false;
-        for (Director.NodeReport report : director.nodes()) {
-            if (report.peer().equals(self)) {
-                maintenance =
-                        report.maintenance().filter(clock.instant()::isBefore).isPresent();
-            } else if (report.alive() && report.status().containsKey(STATUS_LINE)) {
-                roles.put(report.peer(), report.status().get(STATUS_LINE));
-            }
+        boolean maintenance = director.nodes().stream()
+                .anyMatch(report -> report.peer().equals(self) && report.isInMaintenance(clock.instant()));
+        for (Director.NodeReport report : director.liveNodesAnnouncing(STATUS_LINE)) {
+            roles.put(report.peer(), report.status().get(STATUS_LINE));
         }
         roles.put(self, role);
         List<MarketMember> order = Rendezvous.order("market", roles.keySet()).stream()
                 .sorted(Comparator.comparing(peer -> !roles.get(peer).equals(BROKER)))
                 .flatMap(peer -> identity.member(PeerId.parse(peer)).stream())
-                .filter(member -> !member.revoked()
-                        && (member.isGuest() || member.access().compareTo(Access.STANDARD) >= 0))
+                .filter(member -> member.hasAccess(member.isGuest() ? Access.RESTRICTED : Access.STANDARD))
                 .sorted(Comparator.comparing(Member::isGuest))
                 .map(member -> new MarketMember(
                         member.peer(),

@@ -105,9 +105,7 @@ final class NodeRouter implements AutoCloseable {
     }
 
     boolean takesPart(PeerId peer) {
-        return identity.member(peer)
-                .filter(member -> !member.revoked() && member.access().compareTo(Access.STANDARD) >= 0)
-                .isPresent();
+        return identity.hasAccess(peer, Access.STANDARD);
     }
 
     SignedPacket send(Information information) {
