@@ -3,12 +3,13 @@ package network.mycelium.identity.provider;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.InstantSource;
-import java.util.function.Predicate;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.identity.Charters;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.NetworkIdentity;
-import network.mycelium.libp2p.PeerId;
+import network.mycelium.identity.Presence;
+import network.mycelium.identity.Statements;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Sealing;
 import network.mycelium.libp2p.core.seal.NodeSealing;
 import network.mycelium.node.command.Access;
@@ -33,16 +34,17 @@ public final class LabMember implements AutoCloseable {
         return node.invite(1, access);
     }
 
-    public NodeServices services(Predicate<PeerId> isBridge, InstantSource clock) {
-        return new NodeServices(
-                node.identity,
-                node.statements,
-                node.charters,
-                node.presence,
-                node.swarm,
-                node.envelopes,
-                isBridge,
-                clock);
+    /// The services of the member's node.
+    public record Services(
+            NetworkIdentity identity,
+            Statements statements,
+            Charters charters,
+            Presence presence,
+            Host host,
+            Envelopes envelopes) {}
+
+    public Services services() {
+        return new Services(node.identity, node.statements, node.charters, node.presence, node.swarm, node.envelopes);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package network.mycelium.federation.provider.agreement;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -14,17 +15,22 @@ import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.Suspension;
 import network.mycelium.federation.provider.agreement.OwnAgreement.State;
 import network.mycelium.identity.Statement;
+import network.mycelium.identity.Statements;
 
 /// Reads the [Agreements] from the network's statements. Thread-safe.
 public final class AgreementReader {
     private record Parsed(Statement statement, Agreement agreement) {}
 
-    private final NodeServices node;
+    private final HomeNetwork home;
+    private final Statements statements;
+    private final InstantSource clock;
     private final PartnerStore store;
     private Map<String, Parsed> cache = Map.of();
 
-    public AgreementReader(NodeServices node, PartnerStore store) {
-        this.node = node;
+    public AgreementReader(HomeNetwork home, Statements statements, InstantSource clock, PartnerStore store) {
+        this.home = home;
+        this.statements = statements;
+        this.clock = clock;
         this.store = store;
     }
 
@@ -32,7 +38,7 @@ public final class AgreementReader {
         List<String> problems = new ArrayList<>();
         Isolation isolation = Isolation.DEFAULT;
         Map<String, Parsed> parsed = new TreeMap<>();
-        for (Statement statement : node.statements().of(Agreement.KIND)) {
+        for (Statement statement : statements.of(Agreement.KIND)) {
             boolean isIsolation = statement.key().equals(Isolation.KEY);
             try {
                 if (isIsolation) {
@@ -48,7 +54,7 @@ public final class AgreementReader {
             }
         }
         cache = parsed;
-        List<Statement> proposals = node.statements().proposals();
+        List<Statement> proposals = statements.proposals();
         Map<String, OwnAgreement> approved = new TreeMap<>();
         Set<String> names = new HashSet<>();
         for (Parsed each : parsed.values()) {
@@ -61,7 +67,7 @@ public final class AgreementReader {
     private Agreement parse(Statement statement) {
         Agreement agreement = Agreement.parse(statement.body());
         if (!agreement.partner().equals(statement.key())
-                || !agreement.own().network().equals(node.network().id())) {
+                || !agreement.own().network().equals(home.network().id())) {
             throw new IllegalArgumentException("The agreement is for another pair of networks.");
         }
         return agreement;
@@ -97,7 +103,7 @@ public final class AgreementReader {
         if (isSuspended(agreement, proposals)) {
             return State.SUSPENDED;
         }
-        if (!node.clock().instant().isBefore(agreement.expires())) {
+        if (!clock.instant().isBefore(agreement.expires())) {
             return State.EXPIRED;
         }
         return isolation.mode() == Isolation.Mode.STRICT ? State.ISOLATED : State.ACTIVE;
@@ -113,13 +119,12 @@ public final class AgreementReader {
         Predicate<Statement> suspends = statement -> statement.kind().equals(Suspension.KIND)
                 && statement.key().equals(partner)
                 && Arrays.equals(statement.body(), suspension.toBytes());
-        boolean suspended = node.statements()
-                        .find(Suspension.KIND, partner)
-                        .filter(suspends)
-                        .isPresent()
-                || proposals.stream()
-                        .filter(suspends)
-                        .anyMatch(proposal -> proposal.signers().stream().anyMatch(node.operators()::contains));
+        boolean suspended =
+                statements.find(Suspension.KIND, partner).filter(suspends).isPresent()
+                        || proposals.stream()
+                                .filter(suspends)
+                                .anyMatch(
+                                        proposal -> proposal.signers().stream().anyMatch(home.operators()::contains));
         if (suspended) {
             store.suspend(partner, suspension);
         }

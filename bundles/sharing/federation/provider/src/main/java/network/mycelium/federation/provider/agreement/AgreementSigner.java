@@ -3,9 +3,11 @@ package network.mycelium.federation.provider.agreement;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.BridgeEntry;
 import network.mycelium.federation.core.Export;
@@ -16,6 +18,8 @@ import network.mycelium.federation.core.Side;
 import network.mycelium.federation.core.Suspension;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Member;
+import network.mycelium.identity.Statements;
+import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 
 /// Signs changes to this network's agreements. The charter decides when each takes effect. Thread-safe.
@@ -30,11 +34,25 @@ public final class AgreementSigner {
         BridgeEntry entry(PeerId member) throws IOException;
     }
 
-    private final NodeServices node;
+    private final HomeNetwork home;
+    private final Statements statements;
+    private final Envelopes envelopes;
+    private final Predicate<PeerId> isBridge;
+    private final InstantSource clock;
     private final BridgeSurvey survey;
 
-    public AgreementSigner(NodeServices node, BridgeSurvey survey) {
-        this.node = node;
+    public AgreementSigner(
+            HomeNetwork home,
+            Statements statements,
+            Envelopes envelopes,
+            Predicate<PeerId> isBridge,
+            InstantSource clock,
+            BridgeSurvey survey) {
+        this.home = home;
+        this.statements = statements;
+        this.envelopes = envelopes;
+        this.isBridge = isBridge;
+        this.clock = clock;
         this.survey = survey;
     }
 
@@ -44,11 +62,11 @@ public final class AgreementSigner {
     List<BridgeEntry> bridges(List<BridgeEntry> known) throws IOException {
         List<BridgeEntry> entries = new ArrayList<>();
         List<String> failures = new ArrayList<>();
-        for (Member member : node.identity().members()) {
+        for (Member member : home.identity().members()) {
             Optional<BridgeEntry> before = known.stream()
                     .filter(entry -> entry.member().equals(member.peer()))
                     .findFirst();
-            if (!member.revoked() && node.isBridge().test(member.peer())) {
+            if (!member.revoked() && isBridge.test(member.peer())) {
                 try {
                     entries.add(survey.entry(member.peer()));
                 } catch (IOException e) {
@@ -78,7 +96,7 @@ public final class AgreementSigner {
         Side side = own.agreement().own();
         Agreement next = changed(
                         own, side.level(), side.exports(), own.agreement().limits())
-                .expiring(node.clock().instant().plus(life));
+                .expiring(clock.instant().plus(life));
         publish("renew", next, Optional.of(own));
         return next.expires();
     }
@@ -90,14 +108,14 @@ public final class AgreementSigner {
     }
 
     public void suspend(OwnAgreement own) throws IdentityException {
-        if (!node.operators().contains(node.envelopes().self())) {
+        if (!home.operators().contains(envelopes.self())) {
             throw new IdentityException(
                     IdentityException.Kind.DENIED,
                     "This node cannot suspend an agreement: it is not an operator (`network charter`).");
         }
         byte[] body = unrevoked(own).suspension().toBytes();
-        node.statements().publish(Suspension.KIND, own.partner(), body, FOREVER);
-        node.audit("suspend", describe(own.agreement()));
+        statements.publish(Suspension.KIND, own.partner(), body, FOREVER);
+        home.audit("suspend", describe(own.agreement()));
     }
 
     public void resume(OwnAgreement own) throws IdentityException {
@@ -114,14 +132,14 @@ public final class AgreementSigner {
     /// @return whether the agreement has stopped
     public boolean revoke(OwnAgreement own) throws IdentityException {
         publish("revoke", unrevoked(own).asRevoked(), Optional.of(own));
-        boolean isRevoked = node.statements()
+        boolean isRevoked = statements
                 .find(Agreement.KIND, own.partner())
                 .filter(now -> !now.isSame(own.statement()))
                 .isPresent();
         if (isRevoked || own.state() == OwnAgreement.State.SUSPENDED) {
             return true;
         }
-        boolean isOperator = node.operators().contains(node.envelopes().self());
+        boolean isOperator = home.operators().contains(envelopes.self());
         if (isOperator) {
             suspend(own);
         }
@@ -129,21 +147,20 @@ public final class AgreementSigner {
     }
 
     public void isolate(Isolation isolation) throws IdentityException {
-        node.statements().publish(Agreement.KIND, Isolation.KEY, isolation.toBytes(), FOREVER);
-        node.audit("isolation", "%s, exports %s".formatted(isolation.mode().text(), isolation.exports()));
+        statements.publish(Agreement.KIND, Isolation.KEY, isolation.toBytes(), FOREVER);
+        home.audit("isolation", "%s, exports %s".formatted(isolation.mode().text(), isolation.exports()));
     }
 
     void publish(String step, Agreement next, Optional<OwnAgreement> read) throws IdentityException {
-        Duration left = Duration.between(node.clock().instant(), next.expires());
+        Duration left = Duration.between(clock.instant(), next.expires());
         Duration life = next.revoked() || left.isNegative() ? AFTERLIFE : left.plus(AFTERLIFE);
-        node.statements()
-                .publish(
-                        Agreement.KIND,
-                        next.partner(),
-                        next.revisedAt(node.clock().instant()).toBytes(),
-                        life,
-                        read.map(OwnAgreement::statement));
-        node.audit(step, describe(next));
+        statements.publish(
+                Agreement.KIND,
+                next.partner(),
+                next.revisedAt(clock.instant()).toBytes(),
+                life,
+                read.map(OwnAgreement::statement));
+        home.audit(step, describe(next));
     }
 
     private static Agreement unrevoked(OwnAgreement own) {

@@ -3,6 +3,7 @@ package network.mycelium.federation.provider.agreement;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -32,19 +33,28 @@ public final class Negotiation {
     /// The result of [#accept].
     public record Accepted(Agreement agreement, String answer) {}
 
-    private final NodeServices node;
+    private final HomeNetwork home;
+    private final Envelopes envelopes;
+    private final InstantSource clock;
     private final AgreementReader reader;
     private final AgreementSigner signer;
 
-    public Negotiation(NodeServices node, AgreementReader reader, AgreementSigner signer) {
-        this.node = node;
+    public Negotiation(
+            HomeNetwork home,
+            Envelopes envelopes,
+            InstantSource clock,
+            AgreementReader reader,
+            AgreementSigner signer) {
+        this.home = home;
+        this.envelopes = envelopes;
+        this.clock = clock;
         this.reader = reader;
         this.signer = signer;
     }
 
     /// Returns the offer's text. Only the audit log records it.
     public String offer(Choices choices, Terms terms) throws IdentityException, IOException {
-        if (!node.operators().contains(node.envelopes().self())) {
+        if (!home.operators().contains(envelopes.self())) {
             throw new IdentityException(
                     IdentityException.Kind.DENIED,
                     "This node cannot make an offer: it is not an operator (`network charter`).");
@@ -54,17 +64,17 @@ public final class Negotiation {
         new SecureRandom().nextBytes(nonce);
         var offer = new Offer(
                 side(choices, List.of()),
-                node.network().name(),
+                home.network().name(),
                 HexFormat.of().formatHex(nonce),
                 terms,
                 choices.limits(),
                 choices.life(),
-                node.clock().instant().plus(OFFER_LIFE));
-        node.audit(
+                clock.instant().plus(OFFER_LIFE));
+        home.audit(
                 "offer",
                 "offer %s, level %s, exports %s"
                         .formatted(offer.nonce(), choices.level().text(), choices.exports()));
-        return Token.OFFER.encode(node.envelopes().seal(DOMAIN, new byte[0], offer.toBytes()));
+        return Token.OFFER.encode(envelopes.seal(DOMAIN, new byte[0], offer.toBytes()));
     }
 
     /// Reads an offer's text, and signs nothing.
@@ -87,7 +97,7 @@ public final class Negotiation {
         Agreement half =
                 signed.isPresent() ? signed.get() : sign("accept", offer, offer.side(), name, choices, List.of());
         var answer =
-                new Answer(Token.OFFER.decode(text), half.own(), node.network().name());
+                new Answer(Token.OFFER.decode(text), half.own(), home.network().name());
         return new Accepted(half, Token.ANSWER.encode(answer.toBytes()));
     }
 
@@ -96,8 +106,8 @@ public final class Negotiation {
         Answer answer = Answer.parse(Token.ANSWER.decode(text));
         Envelopes.Opened opened = open(answer.offer());
         Offer offer = current(opened);
-        if (!offer.side().network().equals(node.network().id())
-                || !node.operators().contains(opened.signer())) {
+        if (!offer.side().network().equals(home.network().id())
+                || !home.operators().contains(opened.signer())) {
             throw new IllegalArgumentException(
                     "Invalid answer: its offer was not made by a present operator of this network. Confirm it in the network that made the offer.");
         }
@@ -108,7 +118,7 @@ public final class Negotiation {
 
     private Envelopes.Opened open(byte[] envelope) {
         try {
-            return node.envelopes().open(DOMAIN, envelope);
+            return envelopes.open(DOMAIN, envelope);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("Invalid offer: its signature does not match its content.", e);
         }
@@ -116,7 +126,7 @@ public final class Negotiation {
 
     private Offer current(Envelopes.Opened opened) {
         Offer offer = Offer.parse(opened.payload());
-        if (!node.clock().instant().isBefore(offer.expires())) {
+        if (!clock.instant().isBefore(offer.expires())) {
             throw new IllegalArgumentException(
                     "The offer expired at %s. Start again with `federation offer`.".formatted(offer.expires()));
         }
@@ -144,17 +154,17 @@ public final class Negotiation {
                 partner.bridges(),
                 offer.terms(),
                 choices.limits(),
-                node.clock().instant().plus(choices.life()),
+                clock.instant().plus(choices.life()),
                 0,
                 false,
                 used,
-                node.clock().instant());
+                clock.instant());
         signer.publish(step, half, before);
         return half;
     }
 
     private void requireFree(Agreements agreements, Offer offer, String partner, String name) {
-        if (partner.equals(node.network().id())) {
+        if (partner.equals(home.network().id())) {
             throw new IllegalArgumentException("A network cannot make an agreement with itself.");
         }
         List<Agreement> halves = agreements.halves();
@@ -189,6 +199,6 @@ public final class Negotiation {
 
     private Side side(Choices choices, List<BridgeEntry> known) throws IOException {
         Choices.check(choices.level(), choices.exports());
-        return new Side(node.network().id(), choices.level(), choices.exports(), signer.bridges(known));
+        return new Side(home.network().id(), choices.level(), choices.exports(), signer.bridges(known));
     }
 }

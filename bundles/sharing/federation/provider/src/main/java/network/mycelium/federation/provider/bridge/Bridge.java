@@ -2,6 +2,7 @@ package network.mycelium.federation.provider.bridge;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -20,11 +21,15 @@ import network.mycelium.federation.core.Isolation;
 import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.core.ServiceListing;
 import network.mycelium.federation.provider.agreement.Agreements;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.agreement.OwnAgreement;
+import network.mycelium.federation.provider.agreement.PartnerStore;
 import network.mycelium.federation.provider.stream.BridgeStream;
+import network.mycelium.federation.provider.stream.OperationHandler;
 import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.identity.IdentityException;
+import network.mycelium.identity.Presence;
+import network.mycelium.identity.Statements;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionListener;
 import network.mycelium.libp2p.PeerId;
@@ -36,7 +41,16 @@ public final class Bridge implements AutoCloseable {
 
     private record ListingKey(Optional<Grant> grant, long version) {}
 
-    private final BridgeContext context;
+    private final HomeNetwork home;
+    private final PeerId self;
+    private final Statements statements;
+    private final Presence presence;
+    private final InstantSource clock;
+    private final PartnerStore store;
+    private final Map<Operation, OperationHandler> handlers;
+    private final BridgeMetrics metrics;
+    private final Timing timing;
+    private final Runnable changed;
     private final BridgeHost host;
     private final ServiceSource services;
     private final Map<String, PartnerLink> links = new ConcurrentHashMap<>();
@@ -50,15 +64,37 @@ public final class Bridge implements AutoCloseable {
     private volatile BridgeStatus status;
     private boolean busy;
 
-    public Bridge(BridgeContext context, BridgeHost host, ServiceSource services) {
-        this.context = context;
+    /// @param changed requests another [#update]
+    public Bridge(
+            HomeNetwork home,
+            PeerId self,
+            Statements statements,
+            Presence presence,
+            InstantSource clock,
+            PartnerStore store,
+            Map<Operation, OperationHandler> handlers,
+            BridgeMetrics metrics,
+            Timing timing,
+            Runnable changed,
+            BridgeHost host,
+            ServiceSource services) {
+        this.home = home;
+        this.self = self;
+        this.statements = statements;
+        this.presence = presence;
+        this.clock = clock;
+        this.store = store;
+        this.handlers = handlers;
+        this.metrics = metrics;
+        this.timing = timing;
+        this.changed = changed;
         this.host = host;
         this.services = services;
-        this.strangers = new Strangers(context, links.values());
-        this.streams = new BridgeStreams(context, links);
-        this.contact = new NetworkContact(context.timing());
-        var handshake = new Handshake(context, links, strangers);
-        this.dialer = new PartnerDialer(handshake, context.timing());
+        this.strangers = new Strangers(host.host(), metrics, timing, links.values());
+        this.streams = new BridgeStreams(handlers, metrics, timing, links);
+        this.contact = new NetworkContact(timing);
+        var handshake = new Handshake(home, host.host(), metrics, timing, links, strangers);
+        this.dialer = new PartnerDialer(handshake, timing);
         this.status = new BridgeStatus(entry(), List.of());
         // These registrations end with the host.
         host.gate(strangers);
@@ -68,13 +104,13 @@ public final class Bridge implements AutoCloseable {
         host.host().listen(new ConnectionListener() {
             @Override
             public void connected(Connection connection) {
-                context.changed().run();
+                changed.run();
             }
         });
     }
 
     private BridgeEntry entry() {
-        return new BridgeEntry(context.node().host().id(), host.host().id(), host.addresses());
+        return new BridgeEntry(self, host.host().id(), host.addresses());
     }
 
     private Optional<List<ServiceListing>> discoverable() {
@@ -102,7 +138,9 @@ public final class Bridge implements AutoCloseable {
         }
         List<LinkStatus> reports = new ArrayList<>();
         for (OwnAgreement own : agreements.approved().values()) {
-            PartnerLink link = links.computeIfAbsent(own.partner(), _ -> new PartnerLink(context, own.agreement()));
+            PartnerLink link = links.computeIfAbsent(
+                    own.partner(),
+                    _ -> new PartnerLink(home, clock, store, handlers, metrics, timing, changed, own.agreement()));
             update(link, own, inContact);
             others.stream()
                     .filter(other -> own.agreement().own().bridges().stream()
@@ -122,13 +160,13 @@ public final class Bridge implements AutoCloseable {
     }
 
     private boolean hasContact() {
-        NodeServices node = context.node();
-        Set<PeerId> alive = new HashSet<>(Set.of(node.host().id()));
-        node.presence().present().stream().filter(NetworkContact::isHeard).forEach(member -> alive.add(member.peer()));
-        int members = (int) node.identity().members().stream()
+
+        Set<PeerId> alive = new HashSet<>(Set.of(self));
+        presence.present().stream().filter(NetworkContact::isHeard).forEach(member -> alive.add(member.peer()));
+        int members = (int) home.identity().members().stream()
                 .filter(member -> !member.revoked())
                 .count();
-        return contact.update(node.host().id(), alive, members, node.operators(), System.nanoTime());
+        return contact.update(self, alive, members, home.operators(), System.nanoTime());
     }
 
     private void update(PartnerLink link, OwnAgreement own, boolean inContact) {
@@ -147,8 +185,7 @@ public final class Bridge implements AutoCloseable {
         } else if (!inContact) {
             stop = unavailable("the bridge is cut off from its network");
         } else {
-            var key = new ProofKey(
-                    own.agreement(), context.node().charters().present().hash());
+            var key = new ProofKey(own.agreement(), home.charters().present().hash());
             try {
                 if (!key.equals(proved.get(link))) {
                     proof = prove(own);
@@ -162,7 +199,7 @@ public final class Bridge implements AutoCloseable {
     }
 
     private byte[] prove(OwnAgreement own) throws IdentityException {
-        byte[] proof = context.node().statements().prove(Agreement.KIND, own.partner());
+        byte[] proof = statements.prove(Agreement.KIND, own.partner());
         if (proof.length > Handshake.MAX_PROOF) {
             throw new IdentityException(
                     IdentityException.Kind.INVALID,

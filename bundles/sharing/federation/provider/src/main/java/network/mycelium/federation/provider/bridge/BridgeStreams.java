@@ -26,11 +26,19 @@ import network.mycelium.wire.TimedInput;
 final class BridgeStreams {
     static final String PROTOCOL = "/mycelium/federation/stream/1";
 
-    private final BridgeContext context;
+    private final Map<Operation, OperationHandler> handlers;
+    private final BridgeMetrics metrics;
+    private final Timing timing;
     private final Map<String, PartnerLink> links;
 
-    BridgeStreams(BridgeContext context, Map<String, PartnerLink> links) {
-        this.context = context;
+    BridgeStreams(
+            Map<Operation, OperationHandler> handlers,
+            BridgeMetrics metrics,
+            Timing timing,
+            Map<String, PartnerLink> links) {
+        this.handlers = handlers;
+        this.metrics = metrics;
+        this.timing = timing;
         this.links = links;
     }
 
@@ -74,7 +82,7 @@ final class BridgeStreams {
         var guarded = new GuardedStream(link.guard, session, stream, false, operation, payload);
         try {
             link.guard.admit(guarded);
-            Timing timing = context.timing();
+
             stream.timeout(isLast ? timing.dead() : timing.acknowledgement().plusNanos(session.roundTrip()));
             Delimited.write(stream, request.toBytes());
             Reply.expect(stream.input());
@@ -89,11 +97,11 @@ final class BridgeStreams {
     /// Checks a partner's stream, and hands it to the handler of its operation.
     void serve(Stream stream) throws IOException {
         if (links.values().stream().noneMatch(link -> link.uses(stream.connection()))) {
-            context.metrics().refusals.with("stream").add();
+            metrics.refusals.with("stream").add();
             stream.reset();
             return;
         }
-        Duration limit = context.timing().dead();
+        Duration limit = timing.dead();
         StreamRequest request =
                 Frames.read(new TimedInput(stream, limit, limit), StreamRequest.MAX_BYTES, StreamRequest::parse);
         GuardedStream guarded;
@@ -108,7 +116,7 @@ final class BridgeStreams {
                             .orElseThrow(() -> new UnavailableException("the bridges have no session"));
             guarded = new GuardedStream(link.guard, session, stream, true, request.known(), request.payload());
             grant = link.guard.admit(guarded);
-            handler = context.handlers().get(guarded.operation);
+            handler = handlers.get(guarded.operation);
         } catch (IOException e) {
             Delimited.write(stream, Reply.of(e).toBytes());
             return;

@@ -9,11 +9,13 @@ import network.mycelium.federation.core.BridgeEntry;
 import network.mycelium.federation.core.Parsers;
 import network.mycelium.federation.core.Versions;
 import network.mycelium.federation.core.proto.Wire;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.stream.Frames;
 import network.mycelium.federation.provider.stream.RefusedException;
 import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.Connection;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Libp2pException;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
@@ -28,12 +30,25 @@ final class Handshake {
     private static final int MAX_GREETING = 256;
     static final String UNKNOWN = "no agreement is approved yet";
 
-    private final BridgeContext context;
+    private final HomeNetwork home;
+    private final Host host;
+    private final BridgeMetrics metrics;
+    private final Timing timing;
     private final Map<String, PartnerLink> links;
     private final Strangers strangers;
 
-    Handshake(BridgeContext context, Map<String, PartnerLink> links, Strangers strangers) {
-        this.context = context;
+    /// @param host the separate one, which other networks connect to
+    Handshake(
+            HomeNetwork home,
+            Host host,
+            BridgeMetrics metrics,
+            Timing timing,
+            Map<String, PartnerLink> links,
+            Strangers strangers) {
+        this.home = home;
+        this.host = host;
+        this.metrics = metrics;
+        this.timing = timing;
         this.links = links;
         this.strangers = strangers;
     }
@@ -58,7 +73,7 @@ final class Handshake {
     /// status.
     private Connection connect(BridgeEntry bridge) throws IOException {
         try {
-            return context.host().connect(bridge.key(), bridge.addresses());
+            return host.connect(bridge.key(), bridge.addresses());
         } catch (Libp2pException e) {
             if (e.kind() != Libp2pException.Kind.UNREACHABLE) {
                 throw e;
@@ -73,7 +88,7 @@ final class Handshake {
             byte[] proof = link.news().proof();
             var greeting = Wire.Greeting.newBuilder()
                     .setVersion(Versions.CURRENT)
-                    .setFrom(context.node().network().id())
+                    .setFrom(home.network().id())
                     .setTo(link.network);
             Delimited.write(stream, greeting.build().toByteArray());
             Reply.expect(in);
@@ -98,7 +113,7 @@ final class Handshake {
             proof = link.news().proof();
             session = link.join(stream, false, proof, Delimited.read(in, MAX_PROOF));
         } catch (RefusedException | UnavailableException e) {
-            context.metrics().refusals.with("session").add();
+            metrics.refusals.with("session").add();
             Delimited.write(stream, Reply.of(e).toBytes());
             return;
         }
@@ -119,7 +134,7 @@ final class Handshake {
             throw new UnavailableException(e.getMessage());
         }
         PartnerLink link =
-                greeting.getTo().equals(context.node().network().id()) ? links.get(greeting.getFrom()) : null;
+                greeting.getTo().equals(home.network().id()) ? links.get(greeting.getFrom()) : null;
         if (link == null) {
             throw new RefusedException(UNKNOWN);
         }
@@ -131,6 +146,6 @@ final class Handshake {
     }
 
     private InputStream input(Stream stream) {
-        return new TimedInput(stream, context.timing().dead(), context.timing().dead());
+        return new TimedInput(stream, timing.dead(), timing.dead());
     }
 }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.federation.core.Agreement;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.support.rate.TokenBucket;
 
@@ -14,14 +14,14 @@ import network.mycelium.support.rate.TokenBucket;
 final class LinkAudit {
     private static final Logger LOG = System.getLogger(LinkAudit.class.getName());
 
-    private final NodeServices node;
+    private final HomeNetwork home;
     private final String subject;
     private final Map<String, String> last = new HashMap<>();
     private final Map<String, TokenBucket> rates = new HashMap<>();
     private int skipped;
 
-    LinkAudit(NodeServices node, Agreement own) {
-        this.node = node;
+    LinkAudit(HomeNetwork home, Agreement own) {
+        this.home = home;
         this.subject = "%s (%s)".formatted(own.name(), own.partner());
     }
 
@@ -40,7 +40,7 @@ final class LinkAudit {
         skipped = 0;
         LOG.log(Logger.Level.INFO, "Federation with {0}", details);
         try {
-            node.audit(step, details);
+            home.audit(step, details);
         } catch (IdentityException e) {
             LOG.log(Logger.Level.WARNING, "The audit log has no entry for this event: {0}", e.getMessage());
         }

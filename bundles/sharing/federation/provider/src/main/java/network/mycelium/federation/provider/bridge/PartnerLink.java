@@ -1,18 +1,24 @@
 package network.mycelium.federation.provider.bridge;
 
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.BridgeEntry;
 import network.mycelium.federation.core.Grant;
+import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.core.ProvenAgreement;
 import network.mycelium.federation.core.ServiceListing;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
+import network.mycelium.federation.provider.agreement.PartnerStore;
+import network.mycelium.federation.provider.stream.OperationHandler;
 import network.mycelium.federation.provider.stream.RefusedException;
 import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.federation.provider.stream.UnavailableException;
@@ -27,7 +33,12 @@ final class PartnerLink {
     final String network;
     final StreamGuard guard;
 
-    private final BridgeContext context;
+    private final HomeNetwork home;
+    private final InstantSource clock;
+    private final PartnerStore store;
+    private final BridgeMetrics metrics;
+    private final Timing timing;
+    private final Runnable changed;
     private final LinkAudit audit;
     private final List<Session> sessions = new CopyOnWriteArrayList<>();
     private final TokenBucket renewals = new TokenBucket(2, 50, TimeUnit.NANOSECONDS, System.nanoTime());
@@ -42,12 +53,25 @@ final class PartnerLink {
     private List<ServiceListing> imports = List.of();
     private Reply failure = new Reply(Reply.Code.UNAVAILABLE, "no bridge of the other network has connected");
 
-    PartnerLink(BridgeContext context, Agreement own) {
-        this.context = context;
+    PartnerLink(
+            HomeNetwork home,
+            InstantSource clock,
+            PartnerStore store,
+            Map<Operation, OperationHandler> handlers,
+            BridgeMetrics metrics,
+            Timing timing,
+            Runnable changed,
+            Agreement own) {
+        this.home = home;
+        this.clock = clock;
+        this.store = store;
+        this.metrics = metrics;
+        this.timing = timing;
+        this.changed = changed;
         this.own = own;
         this.network = own.partner();
-        this.guard = new StreamGuard(context, own.name());
-        this.audit = new LinkAudit(context.node(), own);
+        this.guard = new StreamGuard(handlers, metrics, own.name());
+        this.audit = new LinkAudit(home, own);
     }
 
     Agreement own() {
@@ -64,7 +88,7 @@ final class PartnerLink {
     }
 
     void changed() {
-        context.changed().run();
+        changed.run();
     }
 
     /// The partner's bridges: those of its newest proof, or before the first contact those of its offer or answer.
@@ -100,7 +124,7 @@ final class PartnerLink {
         if (proven.agreement().revoked()) {
             return Optional.of("the agreement is revoked");
         }
-        return context.node().clock().instant().isBefore(proven.agreement().expires())
+        return clock.instant().isBefore(proven.agreement().expires())
                 ? Optional.empty()
                 : Optional.of("the agreement is expired");
     }
@@ -112,9 +136,8 @@ final class PartnerLink {
         own = half;
         Optional<Reply> next = reason;
         try {
-            newest = context.store()
-                    .newest(network)
-                    .filter(proven -> proven.mismatch(half).isEmpty());
+            newest =
+                    store.newest(network).filter(proven -> proven.mismatch(half).isEmpty());
         } catch (IOException e) {
             next = reason.or(() -> Optional.of(Reply.of(e)));
         }
@@ -125,7 +148,7 @@ final class PartnerLink {
         stop = next;
         enforce();
         for (Session session : sessions) {
-            if (session.silence().compareTo(context.timing().dead()) > 0) {
+            if (session.silence().compareTo(timing.dead()) > 0) {
                 leave(session);
                 session.connection().close();
             }
@@ -170,13 +193,13 @@ final class PartnerLink {
     }
 
     private void adopt(ProvenAgreement proven) throws IOException {
-        Optional<ProvenAgreement> stored = context.store().newest(network);
+        Optional<ProvenAgreement> stored = store.newest(network);
         Optional<String> rollback = stored.flatMap(proven::rollbackFrom);
         if (rollback.isPresent()) {
             throw new UnavailableException(rollback.get());
         }
         if (!stored.equals(Optional.of(proven))) {
-            context.store().put(network, proven);
+            store.put(network, proven);
             audit.record(
                     "proof",
                     "revision of %s under charter %d, level %s"
@@ -195,7 +218,7 @@ final class PartnerLink {
     /// @param sent this bridge's proof in that handshake
     Session join(Stream stream, boolean outbound, byte[] sent, byte[] proof) throws IOException {
         check(stream.peer(), proof);
-        var session = new Session(this, stream, outbound, sent, context.timing());
+        var session = new Session(this, stream, outbound, sent, timing);
         synchronized (this) {
             requireServed(stream.peer());
             for (Session older : sessions) {
@@ -223,13 +246,13 @@ final class PartnerLink {
     private void check(PeerId peer, byte[] proof) throws IOException {
         boolean authentic = knows(peer);
         try {
-            ProvenAgreement proven = ProofCheck.verify(context.node().identity(), own, proof);
+            ProvenAgreement proven = ProofCheck.verify(home.identity(), own, proof);
             authentic = true;
             synchronized (this) {
                 adopt(proven);
             }
         } catch (IOException e) {
-            context.metrics().refusals.with("proof").add();
+            metrics.refusals.with("proof").add();
             if (!authentic) {
                 // The same reply as without an agreement.
                 throw new RefusedException(Handshake.UNKNOWN);

@@ -11,6 +11,7 @@ import network.mycelium.federation.core.BridgeEntry;
 import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.libp2p.Connection;
 import network.mycelium.libp2p.ConnectionGate;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.Multiaddr;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.support.rate.TokenBuckets;
@@ -31,7 +32,9 @@ final class Strangers implements ConnectionGate {
         void close();
     }
 
-    private final BridgeContext context;
+    private final Host host;
+    private final BridgeMetrics metrics;
+    private final Timing timing;
     private final Collection<PartnerLink> links;
     /// By the key of a partner's bridge; strangers share the empty one.
     private final Map<Optional<PeerId>, Integer> active = new HashMap<>();
@@ -41,8 +44,11 @@ final class Strangers implements ConnectionGate {
     /// Since when each connection has had no session. Of the thread that calls [#sweep].
     private final Map<Connection, Long> idle = new HashMap<>();
 
-    Strangers(BridgeContext context, Collection<PartnerLink> links) {
-        this.context = context;
+    /// @param host the separate one, which other networks connect to
+    Strangers(Host host, BridgeMetrics metrics, Timing timing, Collection<PartnerLink> links) {
+        this.host = host;
+        this.metrics = metrics;
+        this.timing = timing;
         this.links = links;
     }
 
@@ -54,13 +60,13 @@ final class Strangers implements ConnectionGate {
     public Optional<String> refusePeer(PeerId peer, Multiaddr address, boolean outbound) {
         if (outbound
                 || isKnown(peer)
-                || context.host().connections().stream()
+                || host.connections().stream()
                                 .filter(connection -> !isKnown(connection.peer()))
                                 .count()
                         < MAX_CONNECTIONS) {
             return Optional.empty();
         }
-        context.metrics().refusals.with("connection").add();
+        metrics.refusals.with("connection").add();
         return Optional.of("the bridge has %d connections without an agreement".formatted(MAX_CONNECTIONS));
     }
 
@@ -86,18 +92,18 @@ final class Strangers implements ConnectionGate {
     /// @return whether any connection is open
     boolean sweep() {
         long now = System.nanoTime();
-        List<Connection> without = context.host().connections().stream()
+        List<Connection> without = host.connections().stream()
                 .filter(connection -> links.stream().noneMatch(link -> link.uses(connection)))
                 .toList();
         idle.keySet().retainAll(without);
         for (Connection connection : without) {
             boolean known = isKnown(connection.peer());
-            long limit = context.timing().dead().multipliedBy(known ? 3 : 1).toNanos();
+            long limit = timing.dead().multipliedBy(known ? 3 : 1).toNanos();
             if (now - idle.computeIfAbsent(connection, _ -> now) > limit
                     || (!known && connection.streams().size() > MAX_STREAMS)) {
                 connection.close();
             }
         }
-        return !context.host().connections().isEmpty();
+        return !host.connections().isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,17 +19,19 @@ final class StreamGuard {
     final Bandwidth in;
     final Bandwidth out;
 
-    private final BridgeContext context;
+    private final Map<Operation, OperationHandler> handlers;
+    private final BridgeMetrics metrics;
     private final String name;
     private final Set<GuardedStream> inbound = new HashSet<>();
     private final Set<GuardedStream> outbound = new HashSet<>();
     private Optional<Grant> grant = Optional.empty();
 
-    StreamGuard(BridgeContext context, String name) {
-        this.context = context;
+    StreamGuard(Map<Operation, OperationHandler> handlers, BridgeMetrics metrics, String name) {
+        this.handlers = handlers;
+        this.metrics = metrics;
         this.name = name;
-        this.in = new Bandwidth(context.metrics().bytes.with(name, "in"));
-        this.out = new Bandwidth(context.metrics().bytes.with(name, "out"));
+        this.in = new Bandwidth(metrics.bytes.with(name, "in"));
+        this.out = new Bandwidth(metrics.bytes.with(name, "out"));
     }
 
     /// Counts the stream until it is closed or reset.
@@ -40,10 +43,10 @@ final class StreamGuard {
         }
         Optional<String> refusal = refusal(stream);
         if (refusal.isPresent()) {
-            context.metrics().refusals.with("stream").add();
+            metrics.refusals.with("stream").add();
             throw new RefusedException(refusal.get());
         }
-        Optional<String> obstacle = Optional.ofNullable(context.handlers().get(stream.operation))
+        Optional<String> obstacle = Optional.ofNullable(handlers.get(stream.operation))
                 .filter(_ -> stream.inbound)
                 .flatMap(OperationHandler::obstacle);
         if (obstacle.isPresent()) {
@@ -52,11 +55,11 @@ final class StreamGuard {
         Set<GuardedStream> open = stream.inbound ? inbound : outbound;
         int limit = grant.get().own().limits().streams();
         if (open.size() >= limit) {
-            context.metrics().refusals.with("limit").add();
+            metrics.refusals.with("limit").add();
             throw new UnavailableException("the agreement's limit of %d streams is reached".formatted(limit));
         }
         open.add(stream);
-        context.metrics().streams.with(name, stream.inbound ? "in" : "out").add();
+        metrics.streams.with(name, stream.inbound ? "in" : "out").add();
         return grant.get();
     }
 
@@ -75,7 +78,7 @@ final class StreamGuard {
         if (!stream.inbound) {
             return Optional.empty();
         }
-        OperationHandler handler = context.handlers().get(operation);
+        OperationHandler handler = handlers.get(operation);
         try {
             return handler == null
                     ? Optional.of("the bridge does not serve the operation " + operation.text())

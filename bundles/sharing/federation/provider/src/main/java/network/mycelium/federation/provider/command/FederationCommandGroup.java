@@ -77,7 +77,7 @@ abstract class FederationCommandGroup implements CommandGroup {
     /// Whether the statement that was just signed is in effect, or what it awaits.
     String told(String key) {
         federation().wake();
-        return federation().node.statements().told(Agreement.KIND, key);
+        return federation().statements.told(Agreement.KIND, key);
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class StatusCommands extends FederationCommandGroup {
         FederationNode federation = federation();
         Agreements agreements = federation.reader.read();
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("network", federation.node.network().id());
+        fields.put("network", federation.home.network().id());
         fields.put("isolation", agreements.isolation().mode().text());
         fields.put("discoverable", texts(agreements.isolation().exports()));
         fields.put(
@@ -202,7 +202,7 @@ public final class StatusCommands extends FederationCommandGroup {
         fields.put(
                 "bridges",
                 half.own().bridges().stream()
-                        .map(bridge -> federation().node.name(bridge.member()))
+                        .map(bridge -> federation().home.name(bridge.member()))
                         .toList());
         fields.put("partnerLevel", other.map(one -> one.own().level().text()).orElse(""));
         fields.put(
@@ -250,7 +250,7 @@ public final class StatusCommands extends FederationCommandGroup {
                 Optional<BridgeReport> connected = report.filter(one -> one.isConnected(own.partner()));
                 table.row(
                         own.name(),
-                        federation.node.name(entry.member()),
+                        federation.home.name(entry.member()),
                         connected.isPresent(),
                         connected.map(
                                 one -> Math.round(one.roundTrip(own.partner()).toNanos() / 1e5) / 10.0),

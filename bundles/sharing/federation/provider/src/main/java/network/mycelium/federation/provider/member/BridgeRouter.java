@@ -15,7 +15,7 @@ import network.mycelium.federation.core.BridgeEntry;
 import network.mycelium.federation.core.Names;
 import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.provider.agreement.Agreements;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.agreement.OwnAgreement;
 import network.mycelium.federation.provider.bridge.BridgeStatus;
 import network.mycelium.federation.provider.bridge.Timing;
@@ -26,6 +26,7 @@ import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.federation.provider.stream.UnavailableException;
 import network.mycelium.identity.Presence;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.wire.Delimited;
@@ -33,7 +34,9 @@ import network.mycelium.wire.Delimited;
 /// Follows this network's bridges, and opens streams through the nearest. One thread calls [#update] and [#close]; the
 /// other methods are thread-safe.
 public final class BridgeRouter implements AutoCloseable {
-    private final NodeServices node;
+    private final HomeNetwork home;
+    private final Host host;
+    private final Presence presence;
     private final LocalBridge local;
     private final Timing timing;
     private final Runnable changed;
@@ -41,8 +44,11 @@ public final class BridgeRouter implements AutoCloseable {
     private volatile Agreements agreements = Agreements.NONE;
 
     /// @param changed called when a bridge has reported something new
-    public BridgeRouter(NodeServices node, LocalBridge local, Timing timing, Runnable changed) {
-        this.node = node;
+    public BridgeRouter(
+            HomeNetwork home, Host host, Presence presence, LocalBridge local, Timing timing, Runnable changed) {
+        this.home = home;
+        this.host = host;
+        this.presence = presence;
         this.local = local;
         this.timing = timing;
         this.changed = changed;
@@ -55,14 +61,15 @@ public final class BridgeRouter implements AutoCloseable {
                 .filter(OwnAgreement::isActive)
                 .flatMap(own -> own.agreement().own().bridges().stream())
                 .map(BridgeEntry::member)
-                .filter(member -> !member.equals(node.host().id()))
+                .filter(member -> !member.equals(host.id()))
                 .collect(Collectors.toSet());
         for (PeerId member : List.copyOf(watches.keySet())) {
             if (!wanted.contains(member)) {
                 watches.remove(member).close();
             }
         }
-        wanted.forEach(member -> watches.computeIfAbsent(member, _ -> new BridgeWatch(node, member, changed)));
+        wanted.forEach(
+                member -> watches.computeIfAbsent(member, _ -> new BridgeWatch(host, presence, member, changed)));
     }
 
     /// The last reports of the bridges other than this node.
@@ -80,7 +87,7 @@ public final class BridgeRouter implements AutoCloseable {
     }
 
     private Optional<BridgeReport> report(PeerId member) {
-        if (member.equals(node.host().id())) {
+        if (member.equals(host.id())) {
             return local.get()
                     .map(bridge -> new BridgeReport(
                             member, Optional.of(bridge.status()), "", Duration.ZERO, bridge.roundTrips()));
@@ -89,19 +96,19 @@ public final class BridgeRouter implements AutoCloseable {
     }
 
     public Partner partner(OwnAgreement own) {
-        return Partner.of(own, reports(own), node);
+        return Partner.of(own, reports(own), home);
     }
 
     /// Asks a bridge now, whether an agreement lists it or not.
     public BridgeEntry entry(PeerId member) throws IOException {
-        if (member.equals(node.host().id())) {
+        if (member.equals(host.id())) {
             return local.awaitStart().entry();
         }
-        if (node.presence().state(member) == Presence.State.DEAD
-                && node.host().connection(member).isEmpty()) {
+        if (presence.state(member) == Presence.State.DEAD
+                && host.connection(member).isEmpty()) {
             throw new IOException("it is unreachable");
         }
-        try (Stream stream = MemberProtocol.status(node.host(), member, false)) {
+        try (Stream stream = MemberProtocol.status(host, member, false)) {
             return MemberProtocol.next(stream)
                     .status()
                     .orElseThrow(() -> new IOException("it sent no status"))
@@ -157,15 +164,14 @@ public final class BridgeRouter implements AutoCloseable {
     }
 
     private BridgeStream through(PeerId bridge, StreamRequest request, boolean isLast) throws IOException {
-        if (bridge.equals(node.host().id())) {
+        if (bridge.equals(host.id())) {
             return local.get()
                     .orElseThrow(() -> new UnavailableException("the bridge has stopped"))
                     .open(request.network(), request.known(), request.payload());
         }
         // The watch keeps the connection open. A dial could take longer than a failover may.
-        Stream stream = node.host()
-                .connection(bridge)
-                .orElseThrow(() -> new IOException("the bridge %s is unreachable".formatted(node.name(bridge))))
+        Stream stream = host.connection(bridge)
+                .orElseThrow(() -> new IOException("the bridge %s is unreachable".formatted(home.name(bridge))))
                 .open(MemberProtocol.ID);
         try {
             stream.timeout(isLast ? timing.dead() : timing.acknowledgement());

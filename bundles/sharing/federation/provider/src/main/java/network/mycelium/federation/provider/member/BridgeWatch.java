@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.federation.provider.agreement.NodeServices;
 import network.mycelium.federation.provider.bridge.BridgeStatus;
 import network.mycelium.identity.Presence;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.support.loop.ControlLoop;
@@ -16,7 +16,8 @@ import network.mycelium.support.rate.Backoff;
 final class BridgeWatch implements AutoCloseable {
     private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(5));
 
-    private final NodeServices node;
+    private final Host host;
+    private final Presence presence;
     private final Runnable changed;
     private final ControlLoop loop;
     private volatile BridgeReport report;
@@ -24,8 +25,9 @@ final class BridgeWatch implements AutoCloseable {
     private volatile boolean suspected;
     private int failures;
 
-    BridgeWatch(NodeServices node, PeerId bridge, Runnable changed) {
-        this.node = node;
+    BridgeWatch(Host host, Presence presence, PeerId bridge, Runnable changed) {
+        this.host = host;
+        this.presence = presence;
         this.changed = changed;
         this.report = new BridgeReport(bridge, Optional.empty(), "it has not responded yet", Duration.ZERO, Map.of());
         this.loop = ControlLoop.adaptive("federation-watch", BACKOFF.max(), this::follow);
@@ -34,7 +36,7 @@ final class BridgeWatch implements AutoCloseable {
 
     BridgeReport report() {
         BridgeReport now = report;
-        return now.problem().isEmpty() && node.presence().state(now.member()) != Presence.State.ALIVE
+        return now.problem().isEmpty() && presence.state(now.member()) != Presence.State.ALIVE
                 ? now.failed("it is unreachable")
                 : now;
     }
@@ -50,7 +52,7 @@ final class BridgeWatch implements AutoCloseable {
 
     private Duration follow() {
         PeerId bridge = report.member();
-        try (Stream watch = MemberProtocol.status(node.host(), bridge, true)) {
+        try (Stream watch = MemberProtocol.status(host, bridge, true)) {
             stream = Optional.of(watch);
             while (!loop.isClosed()) {
                 MemberProtocol.Update update = MemberProtocol.next(watch);
@@ -62,7 +64,7 @@ final class BridgeWatch implements AutoCloseable {
                     changed.run();
                 }
                 if (update.status().isEmpty() || report.distance().isZero()) {
-                    Duration distance = node.host().ping(bridge, MemberProtocol.REFRESH);
+                    Duration distance = host.ping(bridge, MemberProtocol.REFRESH);
                     report = new BridgeReport(bridge, status, "", distance, update.roundTrips());
                 }
             }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import network.mycelium.federation.core.Operation;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.bridge.Bridge;
 import network.mycelium.federation.provider.bridge.BridgeStatus;
 import network.mycelium.federation.provider.bridge.Timing;
@@ -18,6 +18,7 @@ import network.mycelium.federation.provider.stream.PlainStream;
 import network.mycelium.federation.provider.stream.Reply;
 import network.mycelium.federation.provider.stream.StreamRequest;
 import network.mycelium.federation.provider.stream.UnavailableException;
+import network.mycelium.libp2p.Host;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.TrafficClass;
@@ -29,7 +30,7 @@ import network.mycelium.wire.TimedInput;
 public final class MemberServer implements AutoCloseable {
     private static final int MAX_WATCHES = 4;
 
-    private final NodeServices node;
+    private final HomeNetwork home;
     private final LocalBridge local;
     private final Timing timing;
     private final Splice splice = new Splice();
@@ -37,15 +38,15 @@ public final class MemberServer implements AutoCloseable {
     private final Map<PeerId, Integer> watches = new ConcurrentHashMap<>();
     private final AutoCloseable registration;
 
-    public MemberServer(NodeServices node, LocalBridge local, Timing timing) {
-        this.node = node;
+    public MemberServer(HomeNetwork home, Host host, LocalBridge local, Timing timing) {
+        this.home = home;
         this.local = local;
         this.timing = timing;
-        this.registration = node.host().handle(MemberProtocol.ID, this::handle);
+        this.registration = host.handle(MemberProtocol.ID, this::handle);
     }
 
     private void handle(Stream stream) throws IOException {
-        node.identity().require(stream.peer(), Access.LIMITED);
+        home.identity().require(stream.peer(), Access.LIMITED);
         serving.add(stream);
         try {
             MemberProtocol.Request request = Frames.read(

@@ -8,7 +8,7 @@ import network.mycelium.federation.core.Agreement;
 import network.mycelium.federation.core.Grant;
 import network.mycelium.federation.core.ProvenAgreement;
 import network.mycelium.federation.core.ServiceListing;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.agreement.OwnAgreement;
 import network.mycelium.federation.provider.bridge.LinkStatus;
 
@@ -27,7 +27,7 @@ public record Partner(
     public static final String REFUSED = "refused";
 
     /// @param reports of the bridges that the agreement lists
-    static Partner of(OwnAgreement own, List<BridgeReport> reports, NodeServices node) {
+    static Partner of(OwnAgreement own, List<BridgeReport> reports, HomeNetwork home) {
         if (!own.isActive()) {
             return new Partner(own, own.state().text(), Optional.empty(), List.of(), "");
         }
@@ -45,7 +45,7 @@ public record Partner(
                 .filter(proven -> proven.mismatch(own.agreement()).isEmpty())
                 .map(ProvenAgreement::agreement);
         boolean connected = half.isPresent() && best.get().isConnected(network);
-        String problem = connected ? "" : problem(best, link, node);
+        String problem = connected ? "" : problem(best, link, home);
         if (half.isEmpty() || isRefused(link)) {
             return new Partner(own, half.isEmpty() ? WAITING : REFUSED, Optional.empty(), List.of(), problem);
         }
@@ -64,13 +64,13 @@ public record Partner(
         return link.filter(one -> one.state() == LinkStatus.State.REFUSED).isPresent();
     }
 
-    private static String problem(Optional<BridgeReport> best, Optional<LinkStatus> link, NodeServices node) {
+    private static String problem(Optional<BridgeReport> best, Optional<LinkStatus> link, HomeNetwork home) {
         if (best.isEmpty()) {
             return "no bridge of the agreement is running";
         }
         return best.get().problem().isEmpty()
                 ? link.map(LinkStatus::problem).orElse("the bridge does not know the agreement yet")
                 : "bridge %s: %s"
-                        .formatted(node.name(best.get().member()), best.get().problem());
+                        .formatted(home.name(best.get().member()), best.get().problem());
     }
 }

@@ -9,7 +9,7 @@ import network.mycelium.component.Roles;
 import network.mycelium.containers.federation.ServiceGateway;
 import network.mycelium.federation.core.Grant;
 import network.mycelium.federation.core.Operation;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.bridge.Timing;
 import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.federation.provider.stream.Bridges;
@@ -55,23 +55,21 @@ public final class FederationComponent implements Bridges {
             @Reference Envelopes envelopes,
             @Reference HostFactory hosts) {
         settings = ConfiguredHost.Settings.of(config);
-        var node = new NodeServices(
-                identity,
-                statements,
-                charters,
-                presence,
-                host,
-                envelopes,
-                peer -> roles.of(peer.toString()).contains(NodeServices.ROLE),
-                InstantSource.system());
+        var home = new HomeNetwork(identity, charters);
         // By network, so that a node that moves has another key in its new one.
         Path state = Path.of(
                 context.getProperty("mycelium.home"),
                 "state",
                 "federation",
-                node.network().id());
+                home.network().id());
         federation = new FederationNode(
-                node,
+                home,
+                host,
+                statements,
+                presence,
+                envelopes,
+                peer -> roles.of(peer.toString()).contains(HomeNetwork.BRIDGE_ROLE),
+                InstantSource.system(),
                 state.resolve("partners"),
                 () -> new ConfiguredHost(hosts, state.resolve("bridge"), settings),
                 Timing.DEFAULT);

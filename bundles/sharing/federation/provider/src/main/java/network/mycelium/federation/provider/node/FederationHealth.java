@@ -99,7 +99,7 @@ public final class FederationHealth implements HealthCheck, MetricSource {
                     "Run `federation revoke %s`.".formatted(own.partner())));
         }
         if ((own.isActive() || own.state() == OwnAgreement.State.EXPIRED)
-                && federation.node.clock().instant().plus(EXPIRY_WARNING).isAfter(half.expires())) {
+                && federation.clock.instant().plus(EXPIRY_WARNING).isAfter(half.expires())) {
             problems.add(new Problem(
                     "The agreement with %s %s at %s."
                             .formatted(name, own.isActive() ? "expires" : "expired", half.expires()),

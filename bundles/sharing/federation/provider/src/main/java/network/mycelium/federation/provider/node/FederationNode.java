@@ -3,6 +3,7 @@ package network.mycelium.federation.provider.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,17 +11,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import network.mycelium.federation.core.Grant;
 import network.mycelium.federation.core.Isolation;
 import network.mycelium.federation.core.Operation;
 import network.mycelium.federation.provider.agreement.AgreementReader;
 import network.mycelium.federation.provider.agreement.AgreementSigner;
 import network.mycelium.federation.provider.agreement.Agreements;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.agreement.Negotiation;
-import network.mycelium.federation.provider.agreement.NodeServices;
 import network.mycelium.federation.provider.agreement.PartnerStore;
 import network.mycelium.federation.provider.bridge.Bridge;
-import network.mycelium.federation.provider.bridge.BridgeContext;
 import network.mycelium.federation.provider.bridge.BridgeHost;
 import network.mycelium.federation.provider.bridge.BridgeMetrics;
 import network.mycelium.federation.provider.bridge.Timing;
@@ -33,6 +34,11 @@ import network.mycelium.federation.provider.stream.BridgeStream;
 import network.mycelium.federation.provider.stream.Bridges;
 import network.mycelium.federation.provider.stream.Closing;
 import network.mycelium.federation.provider.stream.OperationHandler;
+import network.mycelium.identity.Presence;
+import network.mycelium.identity.Statements;
+import network.mycelium.libp2p.Envelopes;
+import network.mycelium.libp2p.Host;
+import network.mycelium.libp2p.PeerId;
 import network.mycelium.support.loop.ControlLoop;
 
 /// Federation on one member: it follows the agreements, runs the bridge if the member has that role, and imports
@@ -41,7 +47,9 @@ public final class FederationNode implements Bridges, AutoCloseable {
     private static final Duration SPACING = Duration.ofMillis(50);
     private static final Duration RETRY = Duration.ofSeconds(5);
 
-    public final NodeServices node;
+    public final HomeNetwork home;
+    public final Statements statements;
+    public final InstantSource clock;
     public final PartnerStore store;
     public final AgreementReader reader;
     public final AgreementSigner signer;
@@ -51,6 +59,10 @@ public final class FederationNode implements Bridges, AutoCloseable {
     public final LocalBridge local = new LocalBridge();
     public final BridgeMetrics metrics = new BridgeMetrics();
 
+    private final Host host;
+
+    private final Presence presence;
+    private final Predicate<PeerId> isBridge;
     private final BridgeHost.Factory hosts;
     private final Timing timing;
     private final ControlLoop loop;
@@ -61,23 +73,40 @@ public final class FederationNode implements Bridges, AutoCloseable {
     private volatile List<Partner> partners = List.of();
     private volatile Optional<String> hostProblem = Optional.empty();
 
+    /// @param host the node's own, which connects members
+    /// @param isBridge whether a member has the role `bridge`
     /// @param directory for what the node stores about other networks
-    public FederationNode(NodeServices node, Path directory, BridgeHost.Factory hosts, Timing timing) {
-        this.node = node;
+    public FederationNode(
+            HomeNetwork home,
+            Host host,
+            Statements statements,
+            Presence presence,
+            Envelopes envelopes,
+            Predicate<PeerId> isBridge,
+            InstantSource clock,
+            Path directory,
+            BridgeHost.Factory hosts,
+            Timing timing) {
+        this.home = home;
+        this.host = host;
+        this.statements = statements;
+        this.presence = presence;
+        this.isBridge = isBridge;
+        this.clock = clock;
         this.hosts = hosts;
         this.timing = timing;
         this.loop = ControlLoop.adaptive("federation", timing.heartbeat(), this::reconcile);
         this.store = new PartnerStore(directory);
-        this.reader = new AgreementReader(node, store);
-        this.router = new BridgeRouter(node, local, timing, this::wake);
-        this.signer = new AgreementSigner(node, router::entry);
-        this.negotiation = new Negotiation(node, reader, signer);
+        this.reader = new AgreementReader(home, statements, clock, store);
+        this.router = new BridgeRouter(home, host, presence, local, timing, this::wake);
+        this.signer = new AgreementSigner(home, statements, envelopes, isBridge, clock, router::entry);
+        this.negotiation = new Negotiation(home, envelopes, clock, reader, signer);
         this.services = new SharedServices(router::open, this::wake);
         handlers.put(Operation.SERVICE, services);
-        registrations.add(new MemberServer(node, local, timing));
-        registrations.add(node.statements().listen(_ -> wake()));
+        registrations.add(new MemberServer(home, host, local, timing));
+        registrations.add(statements.listen(_ -> wake()));
         // Reports of members change often, and only roles and liveness matter here.
-        registrations.add(node.presence().listen(() -> loop.wakeSpaced(timing.heartbeat())));
+        registrations.add(presence.listen(() -> loop.wakeSpaced(timing.heartbeat())));
         loop.start();
     }
 
@@ -103,7 +132,7 @@ public final class FederationNode implements Bridges, AutoCloseable {
     }
 
     private Duration reconcile() {
-        if (node.identity().network().isEmpty()) {
+        if (home.identity().network().isEmpty()) {
             // The node is leaving its network.
             stopBridge();
             return RETRY;
@@ -129,8 +158,7 @@ public final class FederationNode implements Bridges, AutoCloseable {
     }
 
     private Optional<Bridge> bridge(Agreements agreements) {
-        boolean wanted = agreements.isolation().mode() != Isolation.Mode.STRICT
-                && node.isBridge().test(node.host().id());
+        boolean wanted = agreements.isolation().mode() != Isolation.Mode.STRICT && isBridge.test(host.id());
         hostProblem = Optional.empty();
         if (restart.getAndSet(false) || !wanted) {
             stopBridge();
@@ -139,9 +167,21 @@ public final class FederationNode implements Bridges, AutoCloseable {
             return local.get();
         }
         try {
-            BridgeHost host = hosts.open();
-            var context = new BridgeContext(node, host.host(), store, handlers, metrics, timing, this::wake);
-            var bridge = new Bridge(context, host, services);
+            BridgeHost bridgeHost = hosts.open();
+
+            var bridge = new Bridge(
+                    home,
+                    host.id(),
+                    statements,
+                    presence,
+                    clock,
+                    store,
+                    handlers,
+                    metrics,
+                    timing,
+                    this::wake,
+                    bridgeHost,
+                    services);
             local.set(Optional.of(bridge));
             return local.get();
         } catch (IOException e) {

@@ -39,7 +39,7 @@ public final class LabNetwork {
     }
 
     public String id() {
-        return founder.services.network().id();
+        return founder.services.identity().network().orElseThrow().id();
     }
 
     public LabNode member(String memberName) throws Exception {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.mycelium.containers.federation.ServiceConnection;
-import network.mycelium.federation.provider.agreement.NodeServices;
+import network.mycelium.federation.provider.agreement.HomeNetwork;
 import network.mycelium.federation.provider.bridge.BridgeHost;
 import network.mycelium.federation.provider.command.AgreementCommands;
 import network.mycelium.federation.provider.command.StatusCommands;
@@ -32,7 +32,7 @@ import network.mycelium.simulation.host.MemoryHost;
 
 /// A member of a [LabNetwork] that runs federation.
 public final class LabNode implements AutoCloseable {
-    public final NodeServices services;
+    public final LabMember.Services services;
     public final EchoGateway gateway = new EchoGateway();
     /// The peer ID of its bridge's host.
     public final PeerId key;
@@ -51,7 +51,7 @@ public final class LabNode implements AutoCloseable {
     LabNode(LabNetwork network, String name, LabMember member) {
         this.network = network;
         this.member = member;
-        this.services = member.services(network.bridges::contains, network::now);
+        this.services = member.services();
         this.key = PeerId.ofPublicKey((network.name + "/" + name).getBytes(UTF_8));
         this.directory = network.lab.directory.resolve(network.name + "-" + name + "-partners");
         start();
@@ -67,7 +67,17 @@ public final class LabNode implements AutoCloseable {
     }
 
     public void start() {
-        federation = new FederationNode(services, directory, this::openHost, FederationLab.TIMING);
+        federation = new FederationNode(
+                new HomeNetwork(services.identity(), services.charters()),
+                services.host(),
+                services.statements(),
+                services.presence(),
+                services.envelopes(),
+                network.bridges::contains,
+                network::now,
+                directory,
+                this::openHost,
+                FederationLab.TIMING);
         federation.services.use(Optional.of(gateway));
     }
 
