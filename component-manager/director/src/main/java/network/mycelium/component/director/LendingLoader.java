@@ -39,7 +39,7 @@ public final class LendingLoader implements HealthCheck {
     private final Optional<ServiceRegistration<HealthCheck>> check;
     private final ControlLoop loop = ControlLoop.adaptive("lending-loader", Duration.ofMinutes(1), this::load);
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
 
     @Activate
     public LendingLoader(
@@ -61,10 +61,10 @@ public final class LendingLoader implements HealthCheck {
                     leases.put(component, components.acquire(component, "owner's policy"));
                 }
             }
-            failure = "";
+            failure = Optional.empty();
             return ControlLoop.UNTIL_WOKEN;
         } catch (ComponentException e) {
-            failure = e.getMessage();
+            failure = Optional.of(String.valueOf(e.getMessage()));
             throw e;
         } finally {
             if (loop.isClosed()) {
@@ -115,9 +115,7 @@ public final class LendingLoader implements HealthCheck {
                     "%s is unusable, so only nat loads: %s".formatted(OwnerPolicy.FILE, rules.problem()),
                     "fix the file, and run `node restart`"));
         }
-        return Optional.of(failure)
-                .filter(why -> !why.isEmpty())
-                .map(why -> new Problem("this node cannot lend: " + why, "fix the cause; the node tries again"));
+        return failure.map(why -> new Problem("this node cannot lend: " + why, "fix the cause; the node tries again"));
     }
 
     @Deactivate

@@ -135,7 +135,9 @@ public record Deployment(
                 security, pod, machine);
         // The ID of a container is a hash of this list, so a built-in driver adds nothing to it.
         List<Object> driven = driver.isBuiltIn() ? parts : List.of(parts, driver);
-        List<Object> granted = placement.grant().isEmpty() ? driven : List.of(driven, placement.grant());
+        List<Object> granted = placement.grant().isEmpty()
+                ? driven
+                : List.of(driven, placement.grant().get());
         List<Object> prepared = setup.equals(ReplicaSetup.NONE) ? granted : List.of(granted, setup);
         return job.isEmpty() ? prepared : List.of(prepared, job.get());
     }

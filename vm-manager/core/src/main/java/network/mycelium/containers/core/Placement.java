@@ -2,6 +2,7 @@ package network.mycelium.containers.core;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.mycelium.node.resources.NodeSelector;
 
 /// Which nodes may run it, and which of them had better.
@@ -19,7 +20,7 @@ public record Placement(
         String spread,
         int most,
         List<Preference> prefer,
-        String grant,
+        Optional<String> grant,
         List<String> architectures,
         List<String> imageArchitectures) {
     /// The roles and labels that it requires.

@@ -106,7 +106,7 @@ final class GrantAdmission {
 
     /// A deployment without replicas uses nothing, so it can be stopped after its grant has ended.
     private static boolean usesGrant(Deployment deployment) {
-        return !deployment.placement().grant().isEmpty() && deployment.replicas() != 0;
+        return deployment.placement().grant().isPresent() && deployment.replicas() != 0;
     }
 
     /// A grant is on one node, so `all` is one replica.
@@ -121,7 +121,7 @@ final class GrantAdmission {
     }
 
     private GrantSource.Held find(Deployment deployment) {
-        String id = deployment.placement().grant();
+        String id = deployment.placement().grant().orElseThrow();
         return market.get()
                 .orElseThrow(() ->
                         new IllegalArgumentException(("The grant %s is unknown: the market does not run on this node."

@@ -266,9 +266,7 @@ public final class DeploymentDirectives {
 
     private Selector selector(Placement placement, Directive before) {
         Map<String, String> labels = new LinkedHashMap<>(placement.labels());
-        if (!placement.grant().isEmpty()) {
-            labels.put(Grants.LABEL, placement.grant());
-        }
+        placement.grant().ifPresent(id -> labels.put(Grants.LABEL, id));
         var selector = new Selector(placement.roles(), labels);
         List<String> usable = placement.usableArchitectures();
         if (usable.isEmpty()) {

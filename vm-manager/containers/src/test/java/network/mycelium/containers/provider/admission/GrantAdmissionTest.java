@@ -31,7 +31,7 @@ class GrantAdmissionTest {
     @Test
     void replicas_without_limits_share_the_grant_and_name_it_by_its_request() {
         Deployment web = admit("web", "g-7", ", 'replicas': 4");
-        assertThat(web.placement().grant()).isEqualTo("r-1");
+        assertThat(web.placement().grant()).contains("r-1");
         assertThat(web.requests()).isEqualTo(new Requests(32, 0.25));
     }
 

@@ -135,7 +135,7 @@ final class DeploymentReader {
                 machine,
                 driver,
                 fields.pairs("labels", MOST_ITEMS));
-        if (machine.isPresent() && !deployment.placement().grant().isEmpty()) {
+        if (machine.isPresent() && deployment.placement().grant().isPresent()) {
             throw placement.fault("grant", "a VM cannot run in a grant");
         }
         ReplicationReader.check(fields, deployment);
@@ -212,7 +212,8 @@ final class DeploymentReader {
                             }
                             return new Preference(f.text("members", ""), f.number("weight", 50, 1, 100));
                         }),
-                fields.text("grant", "", GRANT, "the ID of a market request or grant, such as r-81f2c04a"),
+                Optional.of(fields.text("grant", "", GRANT, "the ID of a market request or grant, such as r-81f2c04a"))
+                        .filter(id -> !id.isEmpty()),
                 architectures(fields, "architectures"),
                 imageArchitectures);
         fields.done();

@@ -161,7 +161,7 @@ final class FileReader {
         if (deployment.hasReplicatedVolume() && !deployment.driver().isBuiltIn()) {
             throw fields.fault("volumes", "a replicated volume requires the driver " + Driver.CONTAINER);
         }
-        if (deployment.hasReplicatedVolume() && !deployment.placement().grant().isEmpty()) {
+        if (deployment.hasReplicatedVolume() && deployment.placement().grant().isPresent()) {
             throw fields.fault("volumes", "a replicated volume cannot be used in a grant, which is on one node");
         }
         if (deployment.hasReplicatedVolume() && deployment.job().isPresent()) {

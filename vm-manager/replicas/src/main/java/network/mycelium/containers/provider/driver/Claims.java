@@ -52,11 +52,15 @@ public final class Claims {
     void reserve(Deployment deployment, CleanupStack ends, Runnable restart) throws UnfitException, WaitingException {
         Map<Resource, Long> amounts = deployment.reserved().toMap();
         String purpose = "container " + deployment.instance();
-        String grant = deployment.placement().grant();
+        Optional<String> grant = deployment.placement().grant();
         try {
-            if (!grant.isEmpty()) {
+            if (grant.isPresent()) {
                 ends.add(grants.reserveIn(provided(deployment), purpose, amounts, () -> {
-                    LOG.log(Level.INFO, "Stopping {0}, because the grant {1} has ended", deployment.instance(), grant);
+                    LOG.log(
+                            Level.INFO,
+                            "Stopping {0}, because the grant {1} has ended",
+                            deployment.instance(),
+                            grant.get());
                     restart.run();
                 }));
             } else if (!amounts.isEmpty()) {
@@ -65,13 +69,13 @@ public final class Claims {
         } catch (ResourcesException e) {
             throw new UnfitException(e.getMessage(), e);
         } catch (NoSuchElementException _) {
-            throw withoutGrant(grant);
+            throw withoutGrant(grant.orElseThrow());
         }
     }
 
     /// Members choose the IDs of their requests, so a grant counts only if its holder signed the deployment.
     private Grants.Provided provided(Deployment deployment) throws WaitingException {
-        String id = deployment.placement().grant();
+        String id = deployment.placement().grant().orElseThrow();
         List<String> signers = director.directives().stream()
                 .filter(each -> each.component().equals(Directed.COMPONENT)
                         && each.instance().equals(deployment.instance()))

@@ -265,7 +265,7 @@ public final class ContainerDriver implements RuntimeDriver {
             try {
                 claims.reserve(deployment, ends, restart);
             } catch (UnfitException e) {
-                if (!deployment.placement().grant().isEmpty()) {
+                if (deployment.placement().grant().isPresent()) {
                     // Without its part of the grant, nothing would stop it when that ends.
                     throw e;
                 }

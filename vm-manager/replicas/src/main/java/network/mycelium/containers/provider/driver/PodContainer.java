@@ -49,7 +49,7 @@ public final class PodContainer implements Container {
     private boolean isStopping;
 
     private volatile Optional<Container> main = Optional.empty();
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
     private volatile int failureCode = -1;
 
     private PodContainer(ContainerSpec spec) {
@@ -95,7 +95,7 @@ public final class PodContainer implements Container {
             next = spec;
             startUnlessStopping(starter, spec);
         } catch (RuntimeFault | RuntimeException e) {
-            failure = prefix(next) + e.getMessage();
+            failure = Optional.of(prefix(next) + e.getMessage());
         } finally {
             settled.countDown();
         }
@@ -211,8 +211,8 @@ public final class PodContainer implements Container {
 
     @Override
     public String fault() {
-        if (!failure.isEmpty()) {
-            return failure;
+        if (failure.isPresent()) {
+            return failure.get();
         }
         return obstacle()
                 .map(each -> prefix(each.spec()) + (each.fault().isEmpty() ? waiting(each) : each.fault()))

@@ -23,7 +23,7 @@ public final class SecurityModules {
     /// Whether this process has loaded the profile. One of that name may be of another release.
     private boolean isCurrent;
 
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
 
     SecurityModules(Path root) {
         this.root = root;
@@ -57,17 +57,17 @@ public final class SecurityModules {
             }
             LOG.log(Level.WARNING, "The AppArmor profile was not loaded: {0}", e.getMessage());
         }
-        failure = "";
+        failure = Optional.empty();
         return Optional.of(PROFILE);
     }
 
     /// The node itself may be confined, as in a container of LXC.
     private void fail(String reason) {
         String next = "the AppArmor profile cannot be loaded: " + reason;
-        if (!next.equals(failure)) {
+        if (!failure.equals(Optional.of(next))) {
             LOG.log(Level.WARNING, "Containers run, but {0}", next);
         }
-        failure = next;
+        failure = Optional.of(next);
     }
 
     /// Says which module of this host does not confine containers.
@@ -76,7 +76,7 @@ public final class SecurityModules {
             return Optional.of(
                     "containers get no AppArmor profile without apparmor_parser (Debian's package apparmor)");
         }
-        return Optional.of(failure).filter(text -> !text.isEmpty()).or(selinux::warning);
+        return failure.or(selinux::warning);
     }
 
     /// As runc decides it.

@@ -66,7 +66,7 @@ final class SeriesStore {
     private final Log journal;
     private final BlockLog blocks;
     private long blockBegan;
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
 
     /// Guards itself and the positions.
     private final Head head;
@@ -144,9 +144,9 @@ final class SeriesStore {
                 if (!writeJournal() || isBlockDue()) {
                     writeBlock();
                 }
-                failure = "";
+                failure = Optional.empty();
             } catch (StorageException e) {
-                failure = e.getMessage();
+                failure = Optional.of(String.valueOf(e.getMessage()));
                 throw e;
             }
         }
@@ -320,7 +320,7 @@ final class SeriesStore {
 
     /// Why the last sync failed.
     Optional<String> failure() {
-        return Optional.of(failure).filter(text -> !text.isEmpty());
+        return failure;
     }
 
     /// What was found damaged since the store was opened.

@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.mycelium.kubernetes.core.api.ObjectApi;
 import network.mycelium.kubernetes.core.ingress.IngressController;
 import network.mycelium.kubernetes.core.object.StatusException;
@@ -36,7 +37,7 @@ public final class IngressComponent implements HealthCheck {
     private final IngressController controller;
     private final ControlLoop loop = ControlLoop.adaptive("kubernetes-ingress", RETRY, this::pass);
     private final Runnable stopListening;
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
 
     @Activate
     public IngressComponent(
@@ -57,7 +58,7 @@ public final class IngressComponent implements HealthCheck {
     }
 
     private Duration pass() throws CoordinationException {
-        failure = "";
+        failure = Optional.empty();
         boolean isIdle = controller.isIdle();
         if (isIdle || !store.isWritable()) {
             election.close();
@@ -70,7 +71,7 @@ public final class IngressComponent implements HealthCheck {
             controller.pass();
             return REFRESH;
         } catch (StatusException e) {
-            failure = e.getMessage();
+            failure = Optional.of(String.valueOf(e.getMessage()));
             throw e;
         }
     }
@@ -90,10 +91,7 @@ public final class IngressComponent implements HealthCheck {
             return new Finding("operator nodes report it", List.of());
         }
         List<String> found = new ArrayList<>(controller.problems());
-        String current = failure;
-        if (!current.isEmpty()) {
-            found.addFirst("Traefik is not up to date: " + current);
-        }
+        failure.ifPresent(why -> found.addFirst("Traefik is not up to date: " + why));
         return new Finding(
                 "served by Traefik",
                 found.stream()

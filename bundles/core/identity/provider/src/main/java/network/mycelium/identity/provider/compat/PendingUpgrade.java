@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -80,7 +81,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     private final ControlLoop loop = ControlLoop.every("network-upgrade", PERIOD, this::poll);
     private volatile UpgradeMessage successor;
     private volatile String refusal = "";
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
 
     /// @param hints addresses besides those that the host knows
     public PendingUpgrade(
@@ -246,7 +247,7 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
         } catch (IOException | IdentityException | RuntimeException e) {
             if (!loop.isClosed()) {
                 LOG.log(failure.isEmpty() ? Level.WARNING : Level.DEBUG, "the upgrade failed, and is retried", e);
-                failure = e.toString();
+                failure = Optional.of(e.toString());
             }
         }
     }
@@ -313,8 +314,8 @@ public final class PendingUpgrade implements Admission, HealthCheck, AutoCloseab
     }
 
     private String remedy() {
-        if (!failure.isEmpty()) {
-            return "remove the cause of this failure, and the node retries: " + failure;
+        if (failure.isPresent()) {
+            return "remove the cause of this failure, and the node retries: " + failure.get();
         }
         if (isFounder()) {
             return "run `network upgrade --recovery-file FILE` on this node, the founder";

@@ -133,8 +133,7 @@ final class Handshake {
         } catch (IllegalArgumentException e) {
             throw new UnavailableException(e.getMessage());
         }
-        PartnerLink link =
-                greeting.getTo().equals(home.network().id()) ? links.get(greeting.getFrom()) : null;
+        PartnerLink link = greeting.getTo().equals(home.network().id()) ? links.get(greeting.getFrom()) : null;
         if (link == null) {
             throw new RefusedException(UNKNOWN);
         }
