@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -211,6 +212,31 @@ class ArchitectureIT {
                                 ProductSource::module,
                                 summingLong(source -> source.text().lines().count()))))
                 .allSatisfy((module, lines) -> assertThat(lines).as(module).isLessThanOrEqualTo(20_000));
+    }
+
+    /// The exceptions cannot be renamed: one of each pair is part of a container's ID, and the other is written to its
+    /// spec file.
+    @Test
+    void no_name_stands_for_two_classes_of_one_capability() throws IOException {
+        assertThat(repeated(ProductSource.all().stream()
+                        .map(source -> source.packageName().split("\\.")[2] + ": " + source.name())))
+                .containsExactly("containers: Health", "containers: Probes");
+    }
+
+    /// The exceptions were published before the rule.
+    @Test
+    void no_name_stands_for_two_exported_classes() throws IOException {
+
+        assertThat(repeated(ProductSource.all().stream()
+                        .filter(source -> EXPORTED.contains(source.packageName()))
+                        .filter(source -> source.text().contains("\npublic "))
+                        .map(ProductSource::name)))
+                .containsExactly("Outcome", "TaskStatus");
+    }
+
+    private static List<String> repeated(Stream<String> names) {
+        Set<String> seen = new HashSet<>();
+        return names.filter(name -> !seen.add(name)).sorted().toList();
     }
 
     /// The classes of an api cannot move.

@@ -47,4 +47,13 @@ record ProductSource(String module, Path file, String text) {
     String name() {
         return file.getFileName().toString().replace(".java", "");
     }
+
+    /// Such as `network.mycelium.ipfs.core`.
+    String packageName() {
+        return text.lines()
+                .filter(line -> line.startsWith("package "))
+                .findFirst()
+                .orElseThrow()
+                .replaceAll("^package |;$", "");
+    }
 }

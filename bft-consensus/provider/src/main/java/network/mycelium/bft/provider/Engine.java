@@ -32,7 +32,7 @@ import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Host;
@@ -133,7 +133,7 @@ final class Engine implements EpochKeeper.Listener, AutoCloseable {
         refusals.flush(votes, this::objections, Instant.now());
     }
 
-    private List<String> objections(Document<Statement> statement) {
+    private List<String> objections(Document<StatementDocument> statement) {
         try {
             return quorum.objections(statement.bytes());
         } catch (IdentityException e) {

@@ -15,7 +15,7 @@ import network.mycelium.bft.core.ledger.Outcome.Code;
 import network.mycelium.bft.provider.decision.OpenVotes;
 import network.mycelium.bft.provider.replica.ValidatorActivity.State;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.AfterEach;
@@ -50,20 +50,20 @@ class EngineTest {
         return node.engine.part().orElseThrow().ledger();
     }
 
-    private void awaitOpen(Document<Statement> document) {
+    private void awaitOpen(Document<StatementDocument> document) {
         await().atMost(SOON)
                 .until(() -> nodes.all().stream()
                         .allMatch(node -> node.sees(() -> ledger(node).open().stream()
                                 .anyMatch(open -> open.statement().equals(document)))));
     }
 
-    private void vote(Document<Statement> document, boolean yes, int... numbers) {
+    private void vote(Document<StatementDocument> document, boolean yes, int... numbers) {
         for (int number : numbers) {
             nodes.get(number).vote(document, yes);
         }
     }
 
-    private void awaitHolds(Document<Statement> document) {
+    private void awaitHolds(Document<StatementDocument> document) {
         await().atMost(SOON).until(() -> nodes.holds(document));
     }
 
@@ -74,7 +74,7 @@ class EngineTest {
         awaitOpen(nodes.say("directive", "weather", 1));
         nodes.all().forEach(TestNodes.Node::failDisk);
 
-        Document<Statement> wanted = nodes.say("directive", "tide", 1);
+        Document<StatementDocument> wanted = nodes.say("directive", "tide", 1);
         awaitOpen(wanted);
         vote(wanted, true, 1, 2, 3);
 
@@ -85,7 +85,7 @@ class EngineTest {
     void what_a_quorum_wants_is_signed_by_all_and_holds() {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
-        Document<Statement> wanted = nodes.say("directive", "weather", 1);
+        Document<StatementDocument> wanted = nodes.say("directive", "weather", 1);
         awaitOpen(wanted);
         vote(wanted, true, 1, 2);
         assertThat(nodes.holds(wanted)).isFalse();
@@ -101,7 +101,7 @@ class EngineTest {
     void what_two_of_four_refuse_never_holds_and_is_not_asked_for_again() throws Exception {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
-        Document<Statement> unwanted = nodes.say("directive", "miner", 1);
+        Document<StatementDocument> unwanted = nodes.say("directive", "miner", 1);
         awaitOpen(unwanted);
         vote(unwanted, true, 1, 2);
         vote(unwanted, false, 3, 4);
@@ -136,7 +136,7 @@ class EngineTest {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
         awaitHolds(nodes.say("publisher", "index", 1));
-        Document<Statement> others = nodes.say("publisher", "another", 2);
+        Document<StatementDocument> others = nodes.say("publisher", "another", 2);
         awaitOpen(others);
         assertThat(nodes.holds(others)).isFalse();
     }
@@ -145,8 +145,8 @@ class EngineTest {
     void nothing_is_lost_when_all_die_at_once() throws Exception {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
-        Document<Statement> decided = nodes.say("directive", "weather", 1);
-        Document<Statement> open = nodes.say("directive", "greeter", 1);
+        Document<StatementDocument> decided = nodes.say("directive", "weather", 1);
+        Document<StatementDocument> open = nodes.say("directive", "greeter", 1);
         awaitOpen(decided);
         awaitOpen(open);
         vote(decided, true, 1, 2, 3);
@@ -165,7 +165,7 @@ class EngineTest {
     void other_validators_go_on_with_what_those_before_left() throws Exception {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4, 5);
-        Document<Statement> open = nodes.say("directive", "weather", 1);
+        Document<StatementDocument> open = nodes.say("directive", "weather", 1);
         awaitOpen(open);
         vote(open, true, 1, 2);
         nodes.kill(4);
@@ -194,13 +194,13 @@ class EngineTest {
     void a_network_that_lost_half_of_its_validators_takes_the_decisions_back_and_begins_anew() throws Exception {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4, 5, 6);
-        Document<Statement> decided = nodes.say("directive", "weather", 1);
+        Document<StatementDocument> decided = nodes.say("directive", "weather", 1);
         awaitOpen(decided);
         vote(decided, true, 1, 2, 3);
         awaitHolds(decided);
         nodes.kill(3);
         nodes.kill(4);
-        Document<Statement> stuck = nodes.say("directive", "greeter", 1);
+        Document<StatementDocument> stuck = nodes.say("directive", "greeter", 1);
         vote(stuck, true, 1, 2);
         nodes.name(1, 2, 5, 6);
         await().atMost(SOON).until(() -> nodes.get(5).engine.why().contains("have not ended"));
@@ -220,7 +220,7 @@ class EngineTest {
         nodes.start(1, 2, 3);
         try (var liar = new LyingValidator(nodes, 4)) {
             for (int i = 0; i < 5; i++) {
-                Document<Statement> wanted = nodes.say("directive", "weather" + i, 1);
+                Document<StatementDocument> wanted = nodes.say("directive", "weather" + i, 1);
                 liar.speak();
                 awaitOpen(wanted);
                 vote(wanted, true, 1, 2, 3);
@@ -243,16 +243,16 @@ class EngineTest {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
         int rounds = Seeds.rounds("loads", 5);
-        List<Document<Statement>> decided = new ArrayList<>();
+        List<Document<StatementDocument>> decided = new ArrayList<>();
         for (int i = 0; i < rounds; i++) {
             int gone = 1 + i % 4;
-            Document<Statement> wanted = nodes.say("publisher", "index" + i, 1);
+            Document<StatementDocument> wanted = nodes.say("publisher", "index" + i, 1);
             nodes.kill(gone);
             nodes.start(gone);
             awaitHolds(wanted);
             decided.add(wanted);
         }
-        for (Document<Statement> one : decided) {
+        for (Document<StatementDocument> one : decided) {
             await().atMost(SOON)
                     .until(() -> nodes.all().stream()
                             .allMatch(node -> node.sees(() -> ledger(node)
@@ -267,7 +267,7 @@ class EngineTest {
         nodes.start(1, 2, 3, 4);
         nodes.get(3).objects = true;
         nodes.get(4).objects = true;
-        Document<Statement> stale = nodes.say("directive", "weather", 1);
+        Document<StatementDocument> stale = nodes.say("directive", "weather", 1);
         awaitOpen(stale);
         vote(stale, true, 1, 2, 3);
         await().atMost(SOON).until(() -> ledger(nodes.get(1)).open().isEmpty());
@@ -278,14 +278,14 @@ class EngineTest {
     void an_open_vote_is_carried_to_the_next_charter_with_its_votes_and_its_proposer() {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4, 5);
-        Document<Statement> original = nodes.say("directive", "weather", 1);
+        Document<StatementDocument> original = nodes.say("directive", "weather", 1);
         awaitOpen(original);
         vote(original, true, 2);
 
         nodes.amend();
         nodes.name(1, 2, 3, 5);
 
-        Document<Statement> successor = nodes.successor(original);
+        Document<StatementDocument> successor = nodes.successor(original);
         TestNodes.Node fresh = nodes.get(5);
         await().atMost(SOON)
                 .until(() -> fresh.engine.part().filter(part -> part.votes()).isPresent()
@@ -307,7 +307,7 @@ class EngineTest {
     void a_refusal_is_listed_with_its_voters_also_after_a_restart() throws Exception {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
-        Document<Statement> unwanted = nodes.say("directive", "miner", 1);
+        Document<StatementDocument> unwanted = nodes.say("directive", "miner", 1);
         awaitOpen(unwanted);
         vote(unwanted, false, 3, 4);
         await().atMost(SOON).until(() -> !nodes.get(2).refusals.all().isEmpty());
@@ -325,7 +325,7 @@ class EngineTest {
     void a_validator_that_lost_all_its_stores_does_not_vote_and_the_others_see_it() throws Exception {
         nodes.name(1, 2, 3, 4);
         nodes.start(1, 2, 3, 4);
-        Document<Statement> decided = nodes.say("publisher", "index", 1);
+        Document<StatementDocument> decided = nodes.say("publisher", "index", 1);
         await().atMost(SOON)
                 .until(() ->
                         nodes.get(4).sees(() -> !ledger(nodes.get(4)).decided().isEmpty()));

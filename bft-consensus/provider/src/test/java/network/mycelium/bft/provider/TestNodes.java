@@ -26,9 +26,10 @@ import network.mycelium.bft.provider.replica.EnvelopeSignatures;
 import network.mycelium.component.fence.FenceTerm;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Quorum;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.PeerId;
@@ -53,7 +54,7 @@ final class TestNodes implements AutoCloseable {
 
     private boolean dismissed;
     private final Map<Hash, Set<PeerId>> signers = new LinkedHashMap<>();
-    private final Map<Hash, Document<Statement>> said = new LinkedHashMap<>();
+    private final Map<Hash, Document<StatementDocument>> said = new LinkedHashMap<>();
     private int sequence;
     private int charter = 1;
 
@@ -145,7 +146,7 @@ final class TestNodes implements AutoCloseable {
 
         @Override
         public Optional<byte[]> reissued(byte[] document) {
-            Document<Statement> old = Document.statement(document);
+            Document<StatementDocument> old = Document.statement(document);
             return Optional.of(successor(old)).filter(next -> !next.equals(old)).map(Document::bytes);
         }
 
@@ -155,12 +156,12 @@ final class TestNodes implements AutoCloseable {
         }
 
         @Override
-        public network.mycelium.identity.Statement sign(byte[] document) throws IdentityException {
+        public Statement sign(byte[] document) throws IdentityException {
             TestNodes.this.sign(Document.statement(document), host.id());
             return null;
         }
 
-        void vote(Document<Statement> document, boolean yes) {
+        void vote(Document<StatementDocument> document, boolean yes) {
             judge.hear(document.hash(), yes);
             engine.wake();
         }
@@ -239,12 +240,12 @@ final class TestNodes implements AutoCloseable {
         charter++;
     }
 
-    synchronized Document<Statement> successor(Document<Statement> document) {
-        Statement old = document.content();
+    synchronized Document<StatementDocument> successor(Document<StatementDocument> document) {
+        StatementDocument old = document.content();
         return old.charter() == charter
                 ? document
                 : Document.statement(
-                        Statement.of(NETWORK, old.register(), charter, NETWORK, 1, old.said(), 0, old.body())
+                        StatementDocument.of(NETWORK, old.register(), charter, NETWORK, 1, old.said(), 0, old.body())
                                 .toBytes());
     }
 
@@ -267,8 +268,8 @@ final class TestNodes implements AutoCloseable {
         all().forEach(node -> node.engine.wake());
     }
 
-    private synchronized Document<Statement> statement(String kind, String key) {
-        return Document.statement(Statement.of(
+    private synchronized Document<StatementDocument> statement(String kind, String key) {
+        return Document.statement(StatementDocument.of(
                         NETWORK,
                         new Register(kind, key),
                         charter,
@@ -281,20 +282,20 @@ final class TestNodes implements AutoCloseable {
     }
 
     /// Somebody signs a new statement, so that it lies on the board.
-    Document<Statement> say(String kind, String key, int signer) {
-        Document<Statement> document = statement(kind, key);
+    Document<StatementDocument> say(String kind, String key, int signer) {
+        Document<StatementDocument> document = statement(kind, key);
         sign(document, peer(signer));
         wake();
         return document;
     }
 
-    private synchronized void sign(Document<Statement> document, PeerId signer) {
+    private synchronized void sign(Document<StatementDocument> document, PeerId signer) {
         said.put(document.hash(), document);
         signers.computeIfAbsent(document.hash(), hash -> new HashSet<>()).add(signer);
     }
 
     /// Whether enough of the present validators signed it.
-    synchronized boolean holds(Document<Statement> document) {
+    synchronized boolean holds(Document<StatementDocument> document) {
         List<PeerId> validators = epochs.getLast().validators();
         long signed = signers.getOrDefault(document.hash(), Set.of()).stream()
                 .filter(validators::contains)

@@ -49,7 +49,7 @@ final class Downloads implements AutoCloseable {
     }
 
     private final BlockStore store;
-    private final Partners partners;
+    private final PeerLedgers partners;
     private final PeerSenders peerSenders;
     private final Finder finder;
     private final Runnable wake;
@@ -61,7 +61,7 @@ final class Downloads implements AutoCloseable {
     private boolean closed;
 
     /// @param wake called when [#tick()] is needed again
-    Downloads(Host host, ContentRouting routing, BlockStore store, Partners partners, Runnable wake) {
+    Downloads(Host host, ContentRouting routing, BlockStore store, PeerLedgers partners, Runnable wake) {
         this.store = store;
         this.partners = partners;
         this.peerSenders = new PeerSenders(host);

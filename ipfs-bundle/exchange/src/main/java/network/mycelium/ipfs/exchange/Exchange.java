@@ -39,7 +39,7 @@ public final class Exchange implements AutoCloseable {
 
     private final Host host;
     private final BlockStore store;
-    private final Partners partners = new Partners();
+    private final PeerLedgers partners = new PeerLedgers();
     private final ImportedBlocks imports = new ImportedBlocks();
     private final Downloads downloads;
     private final Uploads uploads;

@@ -31,7 +31,7 @@ final class Uploads implements AutoCloseable {
 
     private final BlockStore store;
     private final UploadPolicy policy;
-    private final Partners partners;
+    private final PeerLedgers partners;
     private final PeerSenders peerSenders;
     private final Consumer<Cid> reads;
     private final Predicate<PeerId> readers;
@@ -51,7 +51,7 @@ final class Uploads implements AutoCloseable {
             Host host,
             BlockStore store,
             UploadPolicy policy,
-            Partners partners,
+            PeerLedgers partners,
             Consumer<Cid> reads,
             Predicate<PeerId> readers,
             Function<PeerId, Predicate<Cid>> views,

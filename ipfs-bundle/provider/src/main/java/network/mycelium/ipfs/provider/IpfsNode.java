@@ -60,7 +60,7 @@ public final class IpfsNode implements ContentStore {
     private final Blocks blocks;
     private final BlockStore store;
     private final Exchange exchange;
-    private final Announcer announcer;
+    private final PinAnnouncer announcer;
     private final Content content;
     private final Duration patience;
     private final Optional<String> quotaProblem;
@@ -102,7 +102,7 @@ public final class IpfsNode implements ContentStore {
         this.blocks = stores.blocks(BLOCKS, new Blocks.Options(quota.bytes()));
         this.store = new BlockStore(blocks);
         this.exchange = new Exchange(host, routing, store);
-        this.announcer = new Announcer(store.pins(), routing);
+        this.announcer = new PinAnnouncer(store.pins(), routing);
         this.content = new Content(store, store.pins(), exchange, this::pinned);
     }
 

@@ -52,7 +52,7 @@ public record Deployment(
         Update update,
         Endpoint endpoint,
         Discovery discovery,
-        Access access,
+        AccessRules access,
         Security security,
         Pod pod,
         ReplicaSetup setup,

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import network.mycelium.containers.images.registry.Confinement;
 import network.mycelium.containers.images.registry.Login;
+import network.mycelium.containers.images.registry.RegistryPolicy;
 import network.mycelium.containers.images.registry.RegistryRoutes;
 import network.mycelium.containers.images.registry.RegistrySettings;
 import network.mycelium.containers.provider.namespace.Egress;
@@ -29,8 +29,8 @@ record RegistryAccess(Supplier<ContainersConfig> config) {
     }
 
     /// The name of a tenant's image must not lead the node to where the tenant's containers cannot connect.
-    Confinement of(String tenant, Quota quota) {
-        return new Confinement(
+    RegistryPolicy of(String tenant, Quota quota) {
+        return new RegistryPolicy(
                 this::isNamed,
                 address -> Egress.isOpen(quota, address, isOfHost(address)),
                 ("is closed to the tenant %1$s, since it is not on the public internet;"

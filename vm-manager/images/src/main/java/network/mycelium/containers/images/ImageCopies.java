@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.model.Descriptor;
@@ -45,12 +45,12 @@ public final class ImageCopies {
         }
         List<Descriptor> blobs = new ArrayList<>();
         switch (store.document(at)) {
-            case Document.Index index -> {
+            case ImageDocument.Index index -> {
                 for (Descriptor part : index.parts()) {
                     blobs.addAll(stored(part, depth + 1));
                 }
             }
-            case Document.Manifest manifest -> {
+            case ImageDocument.Manifest manifest -> {
                 if (runs(manifest)
                         && manifest.parts().stream()
                                 .allMatch(part -> store.blob(part.digest()).isPresent())) {
@@ -65,7 +65,7 @@ public final class ImageCopies {
     }
 
     /// Indexes also list attestations.
-    static boolean runs(Document.Manifest manifest) {
+    static boolean runs(ImageDocument.Manifest manifest) {
         return manifest.layers().stream().allMatch(layer -> MediaTypes.isLayer(layer.mediaType()));
     }
 
@@ -93,12 +93,12 @@ public final class ImageCopies {
         try {
             members.fetch(image, at);
             listed = true;
-            Document document = store.document(at);
-            if (document instanceof Document.Manifest manifest && !runs(manifest)) {
+            ImageDocument document = store.document(at);
+            if (document instanceof ImageDocument.Manifest manifest && !runs(manifest)) {
                 return;
             }
             for (Descriptor part : document.parts()) {
-                if (document instanceof Document.Manifest) {
+                if (document instanceof ImageDocument.Manifest) {
                     members.fetch(image, part);
                 } else if (depth < MAX_DEPTH) {
                     fetch(image, part, depth + 1, faults);

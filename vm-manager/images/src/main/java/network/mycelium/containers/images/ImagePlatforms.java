@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.PlatformChoice;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.model.Descriptor;
@@ -57,14 +57,14 @@ record ImagePlatforms(ImageStore store, Fetcher fetcher) {
         }
         fetcher.fetch(reference, at);
         return switch (store.document(at)) {
-            case Document.Index index -> {
+            case ImageDocument.Index index -> {
                 Descriptor chosen = PlatformChoice.find(index, platform).orElse(null);
                 if (chosen == null || (isImport && store.blob(chosen.digest()).isEmpty())) {
                     yield false;
                 }
                 yield chosen.platform().isPresent() || has(reference, chosen, platform, isImport, depth + 1);
             }
-            case Document.Manifest manifest -> {
+            case ImageDocument.Manifest manifest -> {
                 if (!ImageCopies.runs(manifest)) {
                     yield false;
                 }

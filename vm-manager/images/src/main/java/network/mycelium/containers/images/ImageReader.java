@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import network.mycelium.containers.images.document.ConfigDocument;
-import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.document.PlatformChoice;
 import network.mycelium.containers.images.fetch.Fetcher;
@@ -32,15 +32,15 @@ record ImageReader(ImageStore store, Fetcher fetcher, ImagePlatforms platforms) 
             }
             fetcher.fetch(reference, at);
             switch (store.document(at)) {
-                case Document.Index index -> at = PlatformChoice.of(index, platform);
-                case Document.Manifest manifest -> {
+                case ImageDocument.Index index -> at = PlatformChoice.of(index, platform);
+                case ImageDocument.Manifest manifest -> {
                     return image(reference.pinned(root.digest()), at, manifest, platform);
                 }
             }
         }
     }
 
-    private Image image(Reference reference, Descriptor at, Document.Manifest manifest, Platform platform)
+    private Image image(Reference reference, Descriptor at, ImageDocument.Manifest manifest, Platform platform)
             throws IOException {
         fetcher.fetch(reference, manifest.config());
         for (Descriptor layer : manifest.layers()) {

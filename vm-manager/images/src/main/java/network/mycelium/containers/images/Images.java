@@ -22,9 +22,9 @@ import network.mycelium.containers.images.model.ImageFault;
 import network.mycelium.containers.images.model.ImageSource;
 import network.mycelium.containers.images.model.Platform;
 import network.mycelium.containers.images.model.Reference;
-import network.mycelium.containers.images.registry.Confinement;
 import network.mycelium.containers.images.registry.Login;
 import network.mycelium.containers.images.registry.Registries;
+import network.mycelium.containers.images.registry.RegistryPolicy;
 import network.mycelium.containers.images.serve.Registry;
 import network.mycelium.containers.images.store.ImageStore;
 import network.mycelium.containers.images.store.Layer;
@@ -98,7 +98,7 @@ public final class Images implements AutoCloseable {
     }
 
     /// A view for one task, which contacts registries only within the limits. Do not close it.
-    public Images within(Confinement limits) {
+    public Images within(RegistryPolicy limits) {
         return new Images(store, registries.within(limits), others, policy, workers);
     }
 

@@ -10,8 +10,8 @@ import network.mycelium.containers.runtime.health.HealthProbe;
 import network.mycelium.containers.runtime.health.ProbeRunner;
 import network.mycelium.containers.runtime.health.ProbeThreads;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
-import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.Supervised;
 import network.mycelium.support.thread.Uninterruptible;
 
@@ -45,7 +45,7 @@ final class Lifecycle {
         }
     }
 
-    private final Machine machine;
+    private final ContainerHost machine;
     private final ContainerPaths place;
     private final ContainerSpec spec;
     private final HealthProbe.Commands commands;
@@ -64,7 +64,7 @@ final class Lifecycle {
     private boolean wanted = true;
     private boolean left;
 
-    Lifecycle(Machine machine, ContainerSpec spec, HealthProbe.Commands commands, Consumer<Event> events) {
+    Lifecycle(ContainerHost machine, ContainerSpec spec, HealthProbe.Commands commands, Consumer<Event> events) {
         this.machine = machine;
         this.place = machine.place(spec.id());
         this.spec = spec;

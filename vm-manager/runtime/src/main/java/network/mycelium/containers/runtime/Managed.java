@@ -11,12 +11,12 @@ import network.mycelium.containers.runtime.session.Attached;
 import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
-import network.mycelium.containers.runtime.supervise.Machine;
 
 /// A container that this process looks after.
 final class Managed implements Container {
-    private final Machine machine;
+    private final ContainerHost machine;
     private final ContainerPaths place;
     private final ContainerSpec spec;
     private final Sessions sessions;
@@ -24,7 +24,7 @@ final class Managed implements Container {
     private final Times times;
     private final Consumer<Managed> removed;
 
-    Managed(Machine machine, ContainerSpec spec, Consumer<Event> events, Consumer<Managed> removed) {
+    Managed(ContainerHost machine, ContainerSpec spec, Consumer<Event> events, Consumer<Managed> removed) {
         this.machine = machine;
         this.place = machine.place(spec.id());
         this.spec = spec;

@@ -24,8 +24,8 @@ import network.mycelium.containers.runtime.once.SingleRun;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.SpecFile;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
-import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.containers.runtime.supervise.Supervised;
 import network.mycelium.containers.runtime.supervise.Watchdog;
 
@@ -47,7 +47,7 @@ public final class Runtime implements AutoCloseable {
     private final List<Container> found;
     private final Watchdog watchdog;
     private final Thread rounds;
-    private volatile Machine machine;
+    private volatile ContainerHost machine;
     private boolean closed;
 
     /// Takes over the containers that run already.
@@ -56,7 +56,7 @@ public final class Runtime implements AutoCloseable {
     /// @throws RuntimeFault if another process has it, or files cannot be written
     public Runtime(Path home, Settings settings) throws RuntimeFault {
         try {
-            machine = Machine.at(home, settings);
+            machine = ContainerHost.at(home, settings);
             lockFile = FileChannel.open(
                     machine.home().resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             lock = lockFile.tryLock();

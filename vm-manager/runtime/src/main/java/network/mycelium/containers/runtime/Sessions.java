@@ -22,11 +22,11 @@ import network.mycelium.containers.runtime.session.Exec;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.session.RuncExec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
-import network.mycelium.containers.runtime.supervise.Machine;
 
 /// What people do in one running container.
-record Sessions(Machine machine, ContainerPaths place, ContainerSpec spec) {
+record Sessions(ContainerHost machine, ContainerPaths place, ContainerSpec spec) {
     Exec exec(ExecSpec what) throws RuntimeFault {
         return exec(what, false);
     }

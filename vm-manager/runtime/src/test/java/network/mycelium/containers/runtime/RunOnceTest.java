@@ -20,8 +20,8 @@ import network.mycelium.containers.run.ContainerExit.Limit;
 import network.mycelium.containers.run.ContainerRun;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.Folders;
-import network.mycelium.containers.runtime.supervise.Machine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +41,7 @@ class RunOnceTest {
     private final Map<String, Path> inputs = new HashMap<>();
     private ContainerRun.Limits limits = LIMITS;
     private Lab lab;
-    private Machine machine;
+    private ContainerHost machine;
     private Runtime runtime;
     private Path result;
 
@@ -49,7 +49,7 @@ class RunOnceTest {
     void open(@TempDir Path temp) throws Exception {
         lab = new Lab(temp);
         result = temp.resolve("result");
-        machine = Machine.at(temp.resolve("home"), lab.settings());
+        machine = ContainerHost.at(temp.resolve("home"), lab.settings());
         runtime = lab.runtime();
     }
 

@@ -17,7 +17,7 @@ import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.runtime.spec.Restart;
 import network.mycelium.containers.runtime.spec.Security;
-import network.mycelium.containers.runtime.supervise.Machine;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.Runc;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,7 +125,7 @@ class UserNamespaceTest {
     void a_read_only_mount_is_read_only_below_a_mount_point(boolean userNamespace) throws Exception {
         Path media = Files.createDirectory(temp.resolve("media"));
         Path usb = Files.createDirectory(media.resolve("usb"));
-        Runc.run(List.of("mount", "-t", "tmpfs", "usb", usb.toString()), Machine.QUICK);
+        Runc.run(List.of("mount", "-t", "tmpfs", "usb", usb.toString()), ContainerHost.QUICK);
         try (var runtime = lab.runtime()) {
             Path photo = Files.writeString(usb.resolve("photo"), "seen\n");
             String said = Lab.said(
@@ -138,7 +138,7 @@ class UserNamespaceTest {
             assertThat(said).contains("seen", "Read-only file system");
             assertThat(photo).exists();
         } finally {
-            Runc.run(List.of("umount", usb.toString()), Machine.QUICK);
+            Runc.run(List.of("umount", usb.toString()), ContainerHost.QUICK);
         }
     }
 
@@ -146,7 +146,7 @@ class UserNamespaceTest {
     @ValueSource(ints = {0755, 0777})
     void a_file_system_without_mapped_ids_is_mounted_only_if_everybody_can_use_it(int mode) throws Exception {
         Path plain = Files.createDirectory(temp.resolve("plain"));
-        Runc.run(List.of("mount", "-t", "ramfs", "plain", plain.toString()), Machine.QUICK);
+        Runc.run(List.of("mount", "-t", "ramfs", "plain", plain.toString()), ContainerHost.QUICK);
         try (var runtime = lab.runtime()) {
             Files.setAttribute(plain, "unix:mode", mode);
             ContainerSpec spec = confined("touch /data/file && echo written")
@@ -159,7 +159,7 @@ class UserNamespaceTest {
                 assertThatThrownBy(() -> runtime.start(spec)).hasMessageContaining("/data is not open to all users");
             }
         } finally {
-            Runc.run(List.of("umount", plain.toString()), Machine.QUICK);
+            Runc.run(List.of("umount", plain.toString()), ContainerHost.QUICK);
         }
         assertThat(lab.remains()).isEmpty();
     }

@@ -124,7 +124,7 @@ public final class VolumeStore {
                 }
             }
         } else if (!used.containsKey(name)) {
-            Snapshot.release(data);
+            FileSystemSnapshot.release(data);
         }
         used.merge(name, 1, Integer::sum);
         return data;
@@ -213,7 +213,7 @@ public final class VolumeStore {
             throw new IOException("The volume %s is not in use".formatted(name));
         }
         Path snapshot = volume.resolve(SNAPSHOT);
-        Snapshot.write(volume.resolve(MOUNTED).resolve(DATA), key, snapshot, Snapshot.LONGEST);
+        FileSystemSnapshot.write(volume.resolve(MOUNTED).resolve(DATA), key, snapshot, FileSystemSnapshot.LONGEST);
         return snapshot;
     }
 
@@ -329,10 +329,10 @@ public final class VolumeStore {
                     new ProcessTimeout(Duration.ofDays(1)));
             return;
         }
-        Duration longest = isUsed(name) ? Snapshot.LONGEST : Duration.ofDays(1);
+        Duration longest = isUsed(name) ? FileSystemSnapshot.LONGEST : Duration.ofDays(1);
         Path data = open(name, key);
         try {
-            Snapshot.write(data, ArchiveChecksum::added, target, longest);
+            FileSystemSnapshot.write(data, ArchiveChecksum::added, target, longest);
         } finally {
             close(name);
         }

@@ -167,7 +167,7 @@ class VolumeStoreTest {
         Path data = store.open("db", PLAIN);
         Files.write(data.resolve("large"), new byte[16 << 20]);
         Path copy = temp.resolve("copy");
-        assertThatThrownBy(() -> Snapshot.write(data, PLAIN, copy, Duration.ofMillis(1)))
+        assertThatThrownBy(() -> FileSystemSnapshot.write(data, PLAIN, copy, Duration.ofMillis(1)))
                 .isInstanceOf(TooLargeException.class);
         assertThat(copy).doesNotExist();
         Files.writeString(data.resolve("file"), "1");

@@ -2,7 +2,7 @@ package network.mycelium.bft.core.ledger;
 
 import java.util.Optional;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
@@ -11,16 +11,16 @@ public sealed interface Event {
     record Answered(Key author, long number, Outcome outcome) implements Event {}
 
     /// Validators are to vote.
-    record Opened(Key author, Document<Statement> statement) implements Event {}
+    record Opened(Key author, Document<StatementDocument> statement) implements Event {}
 
     /// Validators are to sign it.
-    record Accepted(Document<Statement> statement) implements Event {}
+    record Accepted(Document<StatementDocument> statement) implements Event {}
 
     /// So many said no, or another one about the same was accepted.
     ///
     /// @param open with its last votes
     /// @param winner the one that was accepted; empty if this one was refused
-    record Closed(Ledger.Open open, Optional<Document<Statement>> winner) implements Event {
+    record Closed(Ledger.Open open, Optional<Document<StatementDocument>> winner) implements Event {
         public Hash document() {
             return open.statement().hash();
         }

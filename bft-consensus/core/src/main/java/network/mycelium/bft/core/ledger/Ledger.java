@@ -18,7 +18,7 @@ import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.wire.ProtoReader;
@@ -108,7 +108,7 @@ public final class Ledger implements State {
 
     /// @param relayed whether the author only found it in the network: its signatures say whose word it is
     /// @param yes the validators who said so
-    public record Open(Key author, boolean relayed, Document<Statement> statement, Set<Key> yes, Set<Key> no) {}
+    public record Open(Key author, boolean relayed, Document<StatementDocument> statement, Set<Key> yes, Set<Key> no) {}
 
     public Validators validators() {
         return validators;

@@ -1,6 +1,6 @@
 package network.mycelium.bft.core.ledger;
 
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 
 /// What a request asks for.
@@ -15,8 +15,9 @@ public sealed interface Operation {
         }
 
         public Propose {
-            if (document.length > Statement.MAX_SIZE) {
-                throw new IllegalArgumentException("a statement has at most %d bytes".formatted(Statement.MAX_SIZE));
+            if (document.length > StatementDocument.MAX_SIZE) {
+                throw new IllegalArgumentException(
+                        "a statement has at most %d bytes".formatted(StatementDocument.MAX_SIZE));
             }
         }
     }

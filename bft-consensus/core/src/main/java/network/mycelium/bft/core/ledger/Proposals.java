@@ -15,7 +15,7 @@ import network.mycelium.bft.core.ledger.Outcome.Code;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -41,7 +41,7 @@ final class Proposals {
     private static final String DECIDED = "decided/";
 
     /// @param yes who said so, as a set of places
-    record Proposal(Key author, boolean relayed, Document<Statement> statement, byte[] yes, byte[] no) {
+    record Proposal(Key author, boolean relayed, Document<StatementDocument> statement, byte[] yes, byte[] no) {
         Ledger.Open among(Validators validators) {
             return new Ledger.Open(author, relayed, statement, keys(validators, yes), keys(validators, no));
         }
@@ -68,7 +68,7 @@ final class Proposals {
         private static Proposal read(byte[] value) {
             Key author = null;
             boolean relayed = false;
-            Document<Statement> statement = null;
+            Document<StatementDocument> statement = null;
             byte[] yes = {};
             byte[] no = {};
             var in = new ProtoReader(value);
@@ -116,7 +116,7 @@ final class Proposals {
             return new Decision(document, charter, sequence, serial);
         }
 
-        private boolean outranks(Statement other) {
+        private boolean outranks(StatementDocument other) {
             return charter > other.charter() || charter == other.charter() && sequence >= other.sequence();
         }
     }
@@ -161,7 +161,7 @@ final class Proposals {
     }
 
     static Outcome propose(Draft draft, Key author, Propose request) {
-        Document<Statement> statement;
+        Document<StatementDocument> statement;
         try {
             statement = Document.statement(request.document());
         } catch (MalformedDocument e) {
@@ -220,7 +220,7 @@ final class Proposals {
 
     private static void accept(Draft draft, Proposal accepted) {
         Standings.count(draft, accepted.yes(), accepted.no());
-        Statement statement = accepted.statement().content();
+        StatementDocument statement = accepted.statement().content();
         String key = key(statement.register());
         if (draft.tree.get(key).isEmpty() && ++draft.decisions > MAX_DECISIONS) {
             forgetOldest(draft);
@@ -230,14 +230,14 @@ final class Proposals {
         draft.tree = draft.tree.without(OPEN + accepted.statement().hash()).with(key, decision.toBytes());
         draft.events.add(new Accepted(accepted.statement()));
         for (Proposal other : open(draft.tree)) {
-            Statement rival = other.statement().content();
+            StatementDocument rival = other.statement().content();
             if (rival.register().equals(statement.register()) && decision.outranks(rival)) {
                 close(draft, other, Optional.of(accepted.statement()));
             }
         }
     }
 
-    private static void close(Draft draft, Proposal proposal, Optional<Document<Statement>> winner) {
+    private static void close(Draft draft, Proposal proposal, Optional<Document<StatementDocument>> winner) {
         Hash document = proposal.statement().hash();
         draft.tree = draft.tree.without(OPEN + document);
         draft.events.add(new Closed(proposal.among(draft.validators), winner));

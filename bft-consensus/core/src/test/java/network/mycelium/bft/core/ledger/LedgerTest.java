@@ -26,7 +26,7 @@ import network.mycelium.bft.core.simulation.FakeSignatures;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.testing.Seeds;
@@ -40,10 +40,10 @@ class LedgerTest {
     private final Map<Integer, Long> numbers = new HashMap<>();
     private Ledger ledger = Ledger.empty(FOUR, new FakeSignatures(FakeSignatures.key(0)));
 
-    private static Document<Statement> statement(String key, int sequence) {
-        return Document.statement(
-                Statement.of(CHARTER, new Register("directive", key), 3, CHARTER, sequence, 1, 0, new byte[] {1, 2})
-                        .toBytes());
+    private static Document<StatementDocument> statement(String key, int sequence) {
+        return Document.statement(StatementDocument.of(
+                        CHARTER, new Register("directive", key), 3, CHARTER, sequence, 1, 0, new byte[] {1, 2})
+                .toBytes());
     }
 
     private Request request(int author, Operation operation) {
@@ -75,13 +75,13 @@ class LedgerTest {
 
     @Test
     void a_quorum_of_yes_accepts_a_statement_and_closes_all_else_about_the_same() {
-        Document<Statement> weather = statement("weather", 1);
+        Document<StatementDocument> weather = statement("weather", 1);
         assertThat(ask(MEMBER, new Propose(weather.bytes()))).isEqualTo(Outcome.DONE);
         assertThat(events(Opened.class))
                 .singleElement()
                 .matches(one -> one.statement().equals(weather));
-        Document<Statement> rival = Document.statement(
-                Statement.of(CHARTER, new Register("directive", "weather"), 3, CHARTER, 1, 2, 0, new byte[0])
+        Document<StatementDocument> rival = Document.statement(
+                StatementDocument.of(CHARTER, new Register("directive", "weather"), 3, CHARTER, 1, 2, 0, new byte[0])
                         .toBytes());
         ask(MEMBER + 1, new Propose(rival.bytes()));
         ask(0, new Vote(weather.hash(), false));
@@ -109,7 +109,7 @@ class LedgerTest {
 
     @Test
     void where_no_quorum_can_come_it_is_refused() {
-        Document<Statement> weather = statement("weather", 1);
+        Document<StatementDocument> weather = statement("weather", 1);
         ask(MEMBER, new Propose(weather.bytes()));
         ask(0, new Vote(weather.hash(), true));
         ask(1, new Vote(weather.hash(), false));
@@ -126,7 +126,7 @@ class LedgerTest {
 
     @Test
     void who_is_no_validator_has_no_word_and_nonsense_opens_nothing() {
-        Document<Statement> weather = statement("weather", 1);
+        Document<StatementDocument> weather = statement("weather", 1);
         ask(MEMBER, new Propose(weather.bytes()));
         assertThat(ask(MEMBER, new Vote(weather.hash(), true)).code()).isEqualTo(Code.INVALID);
         assertThat(ask(MEMBER, new End(CHARTER)).code()).isEqualTo(Code.INVALID);
@@ -197,7 +197,7 @@ class LedgerTest {
 
     @Test
     void an_epoch_ends_with_a_quorum_for_one_charter_and_the_next_goes_on_with_what_stands() {
-        Document<Statement> open = statement("open", 1);
+        Document<StatementDocument> open = statement("open", 1);
         ask(MEMBER, new Propose(open.bytes()));
         ask(0, new Vote(open.hash(), true));
         Hash other = Hash.sha256(new byte[] {8});
@@ -223,7 +223,7 @@ class LedgerTest {
     }
 
     private Operation some(Random random) {
-        Document<Statement> statement = statement("c" + random.nextInt(6), 1 + random.nextInt(3));
+        Document<StatementDocument> statement = statement("c" + random.nextInt(6), 1 + random.nextInt(3));
         String fence = "f" + random.nextInt(3);
         long since = random.nextInt(200);
         return switch (random.nextInt(8)) {

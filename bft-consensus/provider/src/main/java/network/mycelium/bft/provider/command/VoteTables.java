@@ -12,9 +12,10 @@ import java.util.stream.Collectors;
 import network.mycelium.bft.core.ledger.Ledger.Open;
 import network.mycelium.bft.provider.decision.OpenVotes;
 import network.mycelium.bft.provider.decision.RefusalLog.Refusal;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.StatementDescriber;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.node.command.Table;
@@ -32,7 +33,7 @@ record VoteTables(OpenVotes votes, Function<Key, String> names, Collection<State
     Table open() {
         Table table = Table.of("id", "kind", "key", "number", "yes", "no", "needed", "proposed by", "detail");
         for (Open open : votes.ballots()) {
-            Statement statement = open.statement().content();
+            StatementDocument statement = open.statement().content();
             List<Key> proposers = votes.proposers(open);
             table.row(
                     brief(open.statement().hash()),
@@ -60,7 +61,7 @@ record VoteTables(OpenVotes votes, Function<Key, String> names, Collection<State
             row(table, refusal.statement(), Optional.of(refusal.time()), joined(refusal.proposers()), outcome, detail);
         }
         // A node that was away got the ledger without the blocks that tell who refused.
-        for (Document<Statement> waiting : votes.waiting()) {
+        for (Document<StatementDocument> waiting : votes.waiting()) {
             Hash current = votes.current(waiting.hash());
             if (votes.ledger().isRefused(current) && listed.add(current)) {
                 row(table, waiting, Optional.empty(), "", "refused", detail(waiting.content()));
@@ -71,12 +72,12 @@ record VoteTables(OpenVotes votes, Function<Key, String> names, Collection<State
 
     private static void row(
             Table table,
-            Document<Statement> document,
+            Document<StatementDocument> document,
             Optional<Instant> time,
             String proposers,
             String outcome,
             List<String> detail) {
-        Statement statement = document.content();
+        StatementDocument statement = document.content();
         table.row(
                 brief(document.hash()), statement.kind(), statement.register().key(), time, proposers, outcome, detail);
     }
@@ -106,17 +107,15 @@ record VoteTables(OpenVotes votes, Function<Key, String> names, Collection<State
         return String.join(", ", named(keys));
     }
 
-    private List<String> detail(Statement statement) {
+    private List<String> detail(StatementDocument statement) {
         return StatementDescriber.describe(
                 describers,
-                new network.mycelium.identity.Statement(
+                new Statement(
                         statement.kind(),
                         statement.register().key(),
                         statement.sequence(),
                         Instant.ofEpochMilli(statement.said()),
-                        statement.expires() == 0
-                                ? network.mycelium.identity.Statement.NEVER
-                                : Instant.ofEpochMilli(statement.expires()),
+                        statement.expires() == 0 ? Statement.NEVER : Instant.ofEpochMilli(statement.expires()),
                         statement.body(),
                         List.of()));
     }

@@ -14,7 +14,7 @@ import network.mycelium.bft.core.ledger.Ledger.Open;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
@@ -28,15 +28,15 @@ public final class OpenVotes {
 
     private final Ledger ledger;
     private final List<Open> open;
-    private final Map<Hash, Document<Statement>> waiting = new HashMap<>();
+    private final Map<Hash, Document<StatementDocument>> waiting = new HashMap<>();
     private final Map<Hash, List<Key>> signers = new HashMap<>();
-    private final Map<Hash, Document<Statement>> successors = new HashMap<>();
+    private final Map<Hash, Document<StatementDocument>> successors = new HashMap<>();
 
     public OpenVotes(Ledger ledger, Quorum quorum) {
         this.ledger = ledger;
         this.open = ledger.open();
         for (Quorum.Waiting one : quorum.waiting()) {
-            Document<Statement> statement = Document.statement(one.document());
+            Document<StatementDocument> statement = Document.statement(one.document());
             waiting.put(statement.hash(), statement);
             signers.put(statement.hash(), one.signers().stream().map(Key::of).toList());
         }
@@ -45,7 +45,7 @@ public final class OpenVotes {
                 .forEach(statement -> reissue(statement, quorum));
     }
 
-    private void reissue(Document<Statement> statement, Quorum quorum) {
+    private void reissue(Document<StatementDocument> statement, Quorum quorum) {
         try {
             quorum.reissued(statement.bytes())
                     .ifPresent(bytes -> successors.put(statement.hash(), Document.statement(bytes)));
@@ -72,7 +72,7 @@ public final class OpenVotes {
     }
 
     /// The network's proposals that lack the validators' signatures.
-    public List<Document<Statement>> waiting() {
+    public List<Document<StatementDocument>> waiting() {
         return List.copyOf(waiting.values());
     }
 
@@ -80,7 +80,7 @@ public final class OpenVotes {
         return signers.getOrDefault(document, List.of());
     }
 
-    Optional<Document<Statement>> successor(Hash document) {
+    Optional<Document<StatementDocument>> successor(Hash document) {
         return Optional.ofNullable(successors.get(document));
     }
 

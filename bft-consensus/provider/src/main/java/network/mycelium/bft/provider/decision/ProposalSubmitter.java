@@ -32,7 +32,7 @@ import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.Quorum;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
@@ -55,9 +55,9 @@ public final class ProposalSubmitter {
     private final VotePolicy judge;
     private final Function<Operation, CompletableFuture<Outcome>> requests;
     private final LongSupplier millis;
-    private final ConcurrentLinkedQueue<Document<Statement>> accepted = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Document<StatementDocument>> accepted = new ConcurrentLinkedQueue<>();
     /// To be signed still, by hash.
-    private final Map<Hash, Document<Statement>> unsigned = new LinkedHashMap<>();
+    private final Map<Hash, Document<StatementDocument>> unsigned = new LinkedHashMap<>();
     /// Since when something is seen that is to be done, and what was asked for already.
     private final Map<Object, Long> seen = new HashMap<>();
 
@@ -90,7 +90,7 @@ public final class ProposalSubmitter {
     /// Hears what the last blocks decided.
     public void changed(List<Event> events) {
         for (Event event : events) {
-            if (event instanceof Accepted(Document<Statement> statement)) {
+            if (event instanceof Accepted(Document<StatementDocument> statement)) {
                 accepted.add(statement);
             }
         }
@@ -103,8 +103,8 @@ public final class ProposalSubmitter {
         Ledger ledger = votes.ledger();
         current = new HashSet<>();
         epoch = ledger.validators().epoch();
-        for (Document<Statement> statement : votes.waiting()) {
-            Optional<Document<Statement>> successor = votes.successor(statement.hash());
+        for (Document<StatementDocument> statement : votes.waiting()) {
+            Optional<Document<StatementDocument>> successor = votes.successor(statement.hash());
             if (!isAccepted(statement, ledger)) {
                 propose(statement, ledger);
             } else if (successor.isPresent()) {
@@ -115,7 +115,7 @@ public final class ProposalSubmitter {
             }
         }
         for (Open one : votes.all()) {
-            Optional<Document<Statement>> successor =
+            Optional<Document<StatementDocument>> successor =
                     votes.successor(one.statement().hash());
             if (successor.isEmpty()) {
                 vote(one, word(one, votes, epochs));
@@ -130,7 +130,7 @@ public final class ProposalSubmitter {
         seen.keySet().retainAll(current);
     }
 
-    private static boolean isAccepted(Document<Statement> statement, Ledger ledger) {
+    private static boolean isAccepted(Document<StatementDocument> statement, Ledger ledger) {
         return ledger.accepted(statement.content().register()).equals(Optional.of(statement.hash()));
     }
 
@@ -156,7 +156,7 @@ public final class ProposalSubmitter {
     }
 
     /// Unless it is open or ended already.
-    private void propose(Document<Statement> statement, Ledger ledger) {
+    private void propose(Document<StatementDocument> statement, Ledger ledger) {
         record Proposal(Hash document) {}
         if (done.contains(statement.hash()) || ledger.open(statement.hash()).isPresent()) {
             return;
@@ -223,14 +223,14 @@ public final class ProposalSubmitter {
     }
 
     private void sign(Ledger ledger) {
-        for (Document<Statement> next; (next = accepted.poll()) != null; ) {
+        for (Document<StatementDocument> next; (next = accepted.poll()) != null; ) {
             unsigned.put(next.hash(), next);
         }
         unsigned.values().removeIf(statement -> !isAccepted(statement, ledger) || sign(statement));
     }
 
     /// @return whether nothing is left to do about it
-    private boolean sign(Document<Statement> statement) {
+    private boolean sign(Document<StatementDocument> statement) {
         try {
             quorum.sign(statement.bytes());
             done.add(statement.hash());

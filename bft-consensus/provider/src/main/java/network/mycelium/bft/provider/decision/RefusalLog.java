@@ -13,7 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import network.mycelium.bft.core.ledger.Event;
 import network.mycelium.bft.core.ledger.Event.Closed;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StorageException;
@@ -33,7 +33,11 @@ public final class RefusalLog {
     /// @param no the validators that refused it; none if another statement about the same was accepted
     /// @param objections why this node could not sign it
     public record Refusal(
-            Document<Statement> statement, Instant time, List<Key> proposers, List<Key> no, List<String> objections) {
+            Document<StatementDocument> statement,
+            Instant time,
+            List<Key> proposers,
+            List<Key> no,
+            List<String> objections) {
         private byte[] toBytes() {
             var out = new ProtoWriter().bytes(1, statement.bytes()).varint(2, time.toEpochMilli());
             proposers.forEach(key -> out.bytes(3, key.message()));
@@ -65,7 +69,7 @@ public final class RefusalLog {
 
     /// Why this node would not sign a statement.
     public interface Objections {
-        List<String> to(Document<Statement> statement);
+        List<String> to(Document<StatementDocument> statement);
     }
 
     private final Log log;
@@ -108,7 +112,7 @@ public final class RefusalLog {
     /// Writes what was noted.
     public synchronized void flush(OpenVotes votes, Objections objections, Instant now) {
         for (Closed closed; (closed = unwritten.poll()) != null; ) {
-            Document<Statement> statement = closed.open().statement();
+            Document<StatementDocument> statement = closed.open().statement();
             // Blocks are replayed after a restart, and an original ends with its successor.
             if (!has(statement)
                     && votes.successor(statement.hash()).filter(this::has).isEmpty()) {
@@ -123,7 +127,7 @@ public final class RefusalLog {
         }
     }
 
-    private boolean has(Document<Statement> statement) {
+    private boolean has(Document<StatementDocument> statement) {
         return kept.stream().anyMatch(one -> one.statement().equals(statement));
     }
 

@@ -10,7 +10,7 @@ import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.MemberDecisions;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Exclusion;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -71,7 +71,7 @@ public final class VotePolicy {
     /// @param epochs the validators that there were
     /// @return empty while people have to say
     Optional<Boolean> judge(Open open, Collection<String> signers, Collection<Validators> epochs) {
-        Document<Statement> statement = open.statement();
+        Document<StatementDocument> statement = open.statement();
         Optional<Boolean> word = heard(statement.hash());
         if (word.isPresent()) {
             return word;
@@ -83,7 +83,7 @@ public final class VotePolicy {
         return yes ? Optional.of(true) : Optional.empty();
     }
 
-    private boolean isProven(Statement statement, Collection<Validators> epochs) {
+    private boolean isProven(StatementDocument statement, Collection<Validators> epochs) {
         if (!excludesLiars || !statement.kind().equals(MemberDecisions.EXCLUSION)) {
             return false;
         }

@@ -14,7 +14,7 @@ import network.mycelium.bft.core.ledger.RequestCodec;
 import network.mycelium.bft.core.vote.Signatures;
 import network.mycelium.bft.provider.epoch.Part;
 import network.mycelium.bft.provider.replica.Outbox;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.libp2p.Host;
@@ -27,7 +27,7 @@ import network.mycelium.wire.Delimited;
 /// sends in another one's name. Thread-safe.
 public final class RequestExchange implements AutoCloseable {
     private static final String PROTOCOL = "/mycelium/bft/requests/1.0.0";
-    private static final int MAX_REQUEST = Statement.MAX_SIZE + 1024;
+    private static final int MAX_REQUEST = StatementDocument.MAX_SIZE + 1024;
     /// Of one member each second: more have to wait. A signature costs a twentieth of a millisecond.
     private static final int EACH_SECOND = 500;
 

@@ -13,7 +13,7 @@ import network.mycelium.bft.core.vote.Subject;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Exclusion;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -50,7 +50,7 @@ class VotePolicyTest {
         return new Open(
                 author,
                 relayed,
-                Document.statement(Statement.of(network, new Register(kind, key), 1, network, 1, 1, 0, body)
+                Document.statement(StatementDocument.of(network, new Register(kind, key), 1, network, 1, 1, 0, body)
                         .toBytes()),
                 Set.of(),
                 Set.of());

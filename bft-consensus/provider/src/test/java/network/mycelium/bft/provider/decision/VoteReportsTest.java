@@ -15,7 +15,7 @@ import network.mycelium.bft.core.ledger.RequestCodec;
 import network.mycelium.bft.core.vote.Validators;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.node.Fakes;
 import network.mycelium.trust.Trust;
@@ -41,9 +41,9 @@ class VoteReportsTest {
                 Map.of("report", a -> told.add("%s %s %s".formatted(place((PeerId) a.get(0)), a.get(1), a.get(2)))));
         var reports = new VoteReports(PeerId.parse(FOUR.keys().getFirst().peer()));
         reports.tell(ledger, trust);
-        Document<Statement> wanted = Document.statement(
-                Statement.of(Votes.BLOCK, new Register("directive", "weather"), 1, Votes.BLOCK, 1, 1, 0, new byte[0])
-                        .toBytes());
+        Document<StatementDocument> wanted = Document.statement(StatementDocument.of(
+                        Votes.BLOCK, new Register("directive", "weather"), 1, Votes.BLOCK, 1, 1, 0, new byte[0])
+                .toBytes());
         ask(0, new Propose(wanted.bytes()));
         ask(3, new Vote(wanted.hash(), false));
         reports.tell(ledger, trust);

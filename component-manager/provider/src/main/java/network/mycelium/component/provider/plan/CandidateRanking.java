@@ -25,7 +25,7 @@ import org.osgi.resource.Resource;
 /// Tells the resolver which providers to prefer. An installed bundle keeps its providers unless it moves. A rollback
 /// takes the earlier ones. A new bundle takes the core, then what is installed or its [Renewal], then the newest.
 final class CandidateRanking implements RepositoryIndex.Ranking {
-    private final Inventory now;
+    private final InstalledState now;
     private final Goal goal;
     private final Renewal renewal;
     private final Set<Resource> flexible;
@@ -38,7 +38,7 @@ final class CandidateRanking implements RepositoryIndex.Ranking {
     /// @param flexible the installed bundles that may take any provider; the others have only those meant for them
     /// @param moves empty until the root is chosen
     CandidateRanking(
-            Inventory now,
+            InstalledState now,
             Goal goal,
             Renewal renewal,
             Set<Resource> flexible,

@@ -25,7 +25,7 @@ import org.osgi.resource.Capability;
 import org.osgi.resource.Resource;
 
 /// Turns the outcome of planning one change into its [Draft].
-record Drafts(Change change, Inventory now, InstalledBundles installed, BundleStore store) {
+record Drafts(Change change, InstalledState now, InstalledBundles installed, BundleStore store) {
 
     /// No bundle changes.
     ///

@@ -20,7 +20,7 @@ record FeatureRefresh(Set<Resource> displaced, Set<Resource> free) {
 
     /// @param solution in which the installed bundles keep their wires
     static FeatureRefresh of(Solution solution) {
-        Inventory now = solution.now();
+        InstalledState now = solution.now();
         Set<Resource> added = solution.offered().keySet();
         Set<String> packages = new HashSet<>();
         added.forEach(bundle -> packages.addAll(Resources.exports(bundle)));

@@ -17,7 +17,7 @@ import org.osgi.resource.Resource;
 
 /// The unload of a feature to whose bundles others are wired. A server among them would keep running without its
 /// configuration, so their users move to other providers, as on Karaf.
-record FeatureRemoval(Inventory now, ComponentRecord component) {
+record FeatureRemoval(InstalledState now, ComponentRecord component) {
     /// The wiring in which none of the feature's active bundles stays; else the present one.
     Solution solve(RepositoryIndex index) {
         Solution unchanged = Solution.unchanged(now);

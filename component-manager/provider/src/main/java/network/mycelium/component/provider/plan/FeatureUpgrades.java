@@ -15,7 +15,7 @@ record FeatureUpgrades(Map<Resource, String> successors) {
 
     /// @param solution in which the installed features stay
     static FeatureUpgrades of(Solution solution, Renewal renewal) {
-        Inventory now = solution.now();
+        InstalledState now = solution.now();
         Map<Resource, Resource> upgrades = new HashMap<>();
         for (Resource next : solution.offered().keySet()) {
             if (FeatureManifest.isFeature(next) && !FeatureManifest.isConditional(next)) {

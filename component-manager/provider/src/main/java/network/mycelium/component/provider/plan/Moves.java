@@ -17,7 +17,7 @@ import org.osgi.resource.Resource;
 /// A bundle whose version ranges exclude the new provider stays. Then so do the providers of the same api, because
 /// services cannot cross class spaces.
 final class Moves {
-    private final Inventory now;
+    private final InstalledState now;
     private final Goal goal;
     private final DependencyGraph after;
     private final Set<Resource> own;
@@ -30,7 +30,7 @@ final class Moves {
     private final Set<Resource> split = new HashSet<>();
 
     /// @param after has the wires of the root and of all that it needs
-    Moves(Inventory now, Goal goal, Renewal renewal, Resource root, DependencyGraph after) {
+    Moves(InstalledState now, Goal goal, Renewal renewal, Resource root, DependencyGraph after) {
         this.now = now;
         this.goal = goal;
         this.after = after;

@@ -57,8 +57,8 @@ public final class Planner {
     /// @param progress told every few seconds how far a long search is
     public Draft draft(Change change, NodeSet set, Map<String, List<String>> held, Consumer<String> progress)
             throws ComponentException {
-        var planning =
-                new Planning(change, unaliased(spec(change)), new Inventory(installed, withLeftovers(set)), progress);
+        var planning = new Planning(
+                change, unaliased(spec(change)), new InstalledState(installed, withLeftovers(set)), progress);
         return switch (change.kind()) {
             case LOAD -> planning.load();
             case UNLOAD -> planning.unload(held);
@@ -115,14 +115,14 @@ public final class Planner {
     private final class Planning {
         private final Change change;
         private final ComponentSpec spec;
-        private final Inventory now;
+        private final InstalledState now;
         private final NodeSet set;
         private final Drafts drafts;
         private final Consumer<String> progress;
         /// What failed too often here and must not be chosen: force lets in what is asked for by its name.
         private final Map<String, Rejected> rejected;
 
-        Planning(Change change, ComponentSpec spec, Inventory now, Consumer<String> progress) {
+        Planning(Change change, ComponentSpec spec, InstalledState now, Consumer<String> progress) {
             this.progress = progress;
             this.change = change;
             this.spec = spec;

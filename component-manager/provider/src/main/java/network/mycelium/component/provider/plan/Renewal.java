@@ -28,7 +28,7 @@ final class Renewal {
     private final boolean replacesFeature;
     private final FeatureUpgrades upgrades;
 
-    Renewal(Inventory now, Goal goal, FeatureUpgrades upgrades) {
+    Renewal(InstalledState now, Goal goal, FeatureUpgrades upgrades) {
         this.upgrades = upgrades;
         Map<String, ComponentRecord> others = new HashMap<>(now.set().components());
         goal.replaced().ifPresent(old -> others.remove(old.key()));

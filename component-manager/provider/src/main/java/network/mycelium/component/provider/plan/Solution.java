@@ -20,10 +20,10 @@ import org.osgi.resource.Wire;
 /// The wiring after a change, and the set of the journal that follows from it.
 ///
 /// @param offered the bundles that are not installed; only those that a component needs will be
-record Solution(Inventory now, DependencyGraph graph, Map<Resource, BundleRef> offered) {
+record Solution(InstalledState now, DependencyGraph graph, Map<Resource, BundleRef> offered) {
 
     /// Nothing is installed or rewired.
-    static Solution unchanged(Inventory now) {
+    static Solution unchanged(InstalledState now) {
         return new Solution(now, now.graph(), Map.of());
     }
 

@@ -39,7 +39,7 @@ final class Solver {
             Resource root, Solution solution, Set<Resource> leaving, Set<Resource> moving, List<String> warnings) {}
 
     private final RepositoryIndex index;
-    private final Inventory now;
+    private final InstalledState now;
     private final Goal goal;
     private final Renewal renewal;
     /// The installed bundles that the resolver takes as unresolved. They restart only if their wires change.
@@ -50,12 +50,12 @@ final class Solver {
     private Optional<Unresolvable> abandoned = Optional.empty();
     private int abandonments;
 
-    Solver(RepositoryIndex index, Inventory now, Goal goal, Consumer<String> progress) {
+    Solver(RepositoryIndex index, InstalledState now, Goal goal, Consumer<String> progress) {
         this(index, now, goal, progress, FeatureUpgrades.NONE);
     }
 
     private Solver(
-            RepositoryIndex index, Inventory now, Goal goal, Consumer<String> progress, FeatureUpgrades upgrades) {
+            RepositoryIndex index, InstalledState now, Goal goal, Consumer<String> progress, FeatureUpgrades upgrades) {
         this.progress = progress;
         this.index = index;
         this.now = now;

@@ -18,7 +18,7 @@ import org.osgi.resource.Resource;
 /// Decides whether the old bundles of a change stop before the new ones start.
 ///
 /// @param added the bundles that the change installs
-record StopOrder(Inventory now, Solution solution, List<Resource> added, Difference difference) {
+record StopOrder(InstalledState now, Solution solution, List<Resource> added, Difference difference) {
     boolean stopsFirst(UpdateOrder asked) {
         return obstacle().isPresent()
                 || switch (asked) {

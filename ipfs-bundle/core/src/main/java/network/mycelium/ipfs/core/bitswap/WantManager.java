@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import network.mycelium.ipfs.core.bitswap.Arrival.Verdict;
-import network.mycelium.ipfs.core.bitswap.Wanted.Answer;
-import network.mycelium.ipfs.core.bitswap.Wanted.Reply;
+import network.mycelium.ipfs.core.bitswap.WantedBlock.Answer;
+import network.mycelium.ipfs.core.bitswap.WantedBlock.Reply;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multihash;
@@ -35,11 +35,11 @@ public final class WantManager<S> {
 
     private final Map<PeerId, Source> sources = new LinkedHashMap<>();
     private final Map<S, SessionWants> sessions = new HashMap<>();
-    private final Map<Multihash, Wanted> wants = new HashMap<>();
+    private final Map<Multihash, WantedBlock> wants = new HashMap<>();
     /// Those of them for which somebody waits.
-    private final Set<Wanted> urgent = new LinkedHashSet<>();
+    private final Set<WantedBlock> urgent = new LinkedHashSet<>();
     /// Those of which it is not known who has them.
-    private final Set<Wanted> sought = new LinkedHashSet<>();
+    private final Set<WantedBlock> sought = new LinkedHashSet<>();
     private final Set<Cid> toFind = new LinkedHashSet<>();
     /// What was wanted a moment ago: it may come once more, and that is no fault.
     private final Set<Multihash> recent = new LinkedHashSet<>();
@@ -81,7 +81,7 @@ public final class WantManager<S> {
         SessionWants of = sessions.computeIfAbsent(session, any -> new SessionWants());
         of.asked(cid.hash());
         of.forgetAhead();
-        Wanted wanted = wants.computeIfAbsent(cid.hash(), any -> new Wanted(cid));
+        WantedBlock wanted = wants.computeIfAbsent(cid.hash(), any -> new WantedBlock(cid));
         wanted.sessions.add(of);
         wanted.urgent = true;
         if (urgent.add(wanted) && wanted.source == null) {
@@ -109,7 +109,7 @@ public final class WantManager<S> {
 
     /// Nobody waits for it any more, or it came by another way.
     public void forget(Multihash hash) {
-        Wanted wanted = wants.get(hash);
+        WantedBlock wanted = wants.get(hash);
         if (wanted != null) {
             settle(wanted, null);
         }
@@ -136,14 +136,14 @@ public final class WantManager<S> {
 
     /// Whether a peer was asked for a block, so that its bytes bring the block closer.
     public boolean isAskedOf(Multihash hash, PeerId peer) {
-        Wanted wanted = wants.get(hash);
+        WantedBlock wanted = wants.get(hash);
         return wanted != null && wanted.is(sources.get(peer), Answer.ASKED_FOR_IT);
     }
 
     /// A peer said whether it has a block.
     public void received(PeerId peer, Presence presence, long now) {
         Source source = sources.get(peer);
-        Wanted wanted = wants.get(presence.cid().hash());
+        WantedBlock wanted = wants.get(presence.cid().hash());
         if (source == null || wanted == null) {
             return;
         }
@@ -175,7 +175,7 @@ public final class WantManager<S> {
     /// @param hash that its bytes have
     public Arrival<S> received(PeerId peer, Multihash hash, int size, long now) {
         Source source = sources.get(peer);
-        Wanted wanted = wants.get(hash);
+        WantedBlock wanted = wants.get(hash);
         if (wanted == null) {
             boolean late = recent.contains(hash);
             if (source != null && !late) {
@@ -222,7 +222,7 @@ public final class WantManager<S> {
                 giveUp(source, now);
             }
         }
-        for (Wanted wanted : List.copyOf(urgent)) {
+        for (WantedBlock wanted : List.copyOf(urgent)) {
             if (wanted.isOverdue(now)) {
                 overtake(wanted, now);
             }
@@ -231,7 +231,7 @@ public final class WantManager<S> {
     }
 
     /// Asks another one too, for somebody waits and the one that was asked is slow.
-    private void overtake(Wanted wanted, long now) {
+    private void overtake(WantedBlock wanted, long now) {
         Source slow = wanted.source;
         Source other = wanted.best(sources.values(), now);
         if (other == null) {
@@ -243,7 +243,7 @@ public final class WantManager<S> {
         }
     }
 
-    private void seekOn(Wanted wanted, long now) {
+    private void seekOn(WantedBlock wanted, long now) {
         boolean open = wanted.awaitsAnswer(now);
         if (!wanted.urgent) {
             if (!open) {
@@ -264,7 +264,7 @@ public final class WantManager<S> {
     /// Nothing that it was asked for is expected of it any more.
     private void giveUp(Source source, long now) {
         source.rest(now);
-        for (Wanted wanted : List.copyOf(wants.values())) {
+        for (WantedBlock wanted : List.copyOf(wants.values())) {
             if (wanted.is(source, Answer.ASKED_FOR_IT)) {
                 source.cancel(wanted.cid);
                 wanted.replies.put(source, new Reply(Answer.SILENT, now));
@@ -274,14 +274,14 @@ public final class WantManager<S> {
     }
 
     /// A block will not come from there.
-    private void lost(Wanted wanted, Source source, long now) {
+    private void lost(WantedBlock wanted, Source source, long now) {
         if (wanted.source == source) {
             wanted.source = null;
             place(wanted, now);
         }
     }
 
-    private void place(Wanted wanted, long now) {
+    private void place(WantedBlock wanted, long now) {
         Source best = wanted.best(sources.values(), now);
         if (best != null) {
             askFor(best, wanted, now);
@@ -292,7 +292,7 @@ public final class WantManager<S> {
         }
     }
 
-    private void askFor(Source source, Wanted wanted, long now) {
+    private void askFor(Source source, WantedBlock wanted, long now) {
         int size = wanted.size();
         wanted.source = source;
         wanted.due = now + Math.max(SECOND, 4 * source.expected(size));
@@ -302,7 +302,7 @@ public final class WantManager<S> {
         sought.remove(wanted);
     }
 
-    private void seek(Wanted wanted, long now) {
+    private void seek(WantedBlock wanted, long now) {
         wanted.soughtAt = now;
         wanted.located = false;
         wanted.nextRound = now + ROUNDS.delay(wanted.rounds++).toNanos();
@@ -310,7 +310,7 @@ public final class WantManager<S> {
         sources.values().forEach(source -> askWhether(source, wanted, now));
     }
 
-    private void askWhether(Source source, Wanted wanted, long now) {
+    private void askWhether(Source source, WantedBlock wanted, long now) {
         if (wanted.replies.putIfAbsent(source, new Reply(Answer.ASKED_WHETHER, now)) == null) {
             source.tell(Want.have(wanted.cid, Integer.MAX_VALUE), now);
         }
@@ -319,7 +319,7 @@ public final class WantManager<S> {
     /// Nobody is asked for it any more.
     ///
     /// @param giver who need not be told, or null
-    private void settle(Wanted wanted, Source giver) {
+    private void settle(WantedBlock wanted, Source giver) {
         Multihash hash = wanted.cid.hash();
         wants.remove(hash);
         urgent.remove(wanted);
@@ -334,7 +334,7 @@ public final class WantManager<S> {
 
     private void fetchAhead(SessionWants session, long now) {
         for (Cid cid; (cid = session.next().orElse(null)) != null; ) {
-            Wanted known = wants.get(cid.hash());
+            WantedBlock known = wants.get(cid.hash());
             if (known != null) {
                 known.sessions.add(session);
             } else if (!recent.contains(cid.hash())) {
@@ -343,7 +343,7 @@ public final class WantManager<S> {
                 if (source == null) {
                     return;
                 }
-                var wanted = new Wanted(cid);
+                var wanted = new WantedBlock(cid);
                 wanted.sessions.add(session);
                 wants.put(cid.hash(), wanted);
                 askFor(source, wanted, now);
@@ -391,7 +391,7 @@ public final class WantManager<S> {
 
     /// Who was asked for a block and what they said, for people.
     public String story(Multihash hash) {
-        Wanted wanted = wants.get(hash);
+        WantedBlock wanted = wants.get(hash);
         if (sources.isEmpty() || wanted == null) {
             return "no bitswap peer is connected";
         }

@@ -29,7 +29,7 @@ public final class Rpc implements WebServer.Handler {
         Stream.of(
                         List.of(new AddCommand(node.content(), files).endpoint()),
                         new RefsCommands(node).all(),
-                        new FileCommands(node.content()).all(),
+                        new FileRpc(node.content()).all(),
                         new BlockCommands(node).all(),
                         new DagCommands(node).all(),
                         new PinCommands(node).all(),

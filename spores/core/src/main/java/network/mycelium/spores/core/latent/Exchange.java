@@ -24,27 +24,27 @@ public final class Exchange {
     }
 
     /// The first message.
-    public Message begin() {
-        return new Message(Sums.of(records.all()).toBytes(), Map.of(), List.of(), List.of(), List.of());
+    public LatentMessage begin() {
+        return new LatentMessage(Sums.of(records.all()).toBytes(), Map.of(), List.of(), List.of(), List.of());
     }
 
     /// The second.
     ///
     /// @throws IllegalArgumentException if the first one has other sums than it must
-    public Message answer(Message first) {
+    public LatentMessage answer(LatentMessage first) {
         List<SignedRecord> all = records.all();
         Sums mine = Sums.of(all);
         Sums theirs = Sums.parse(first.sums());
         return mine.isSame(theirs)
-                ? Message.NOTHING
-                : new Message(
+                ? LatentMessage.NOTHING
+                : new LatentMessage(
                         mine.toBytes(), Sums.versions(mine.differing(theirs, all)), List.of(), List.of(), List.of());
     }
 
     /// The third; there is nothing to say if the second was not about sums.
     ///
     /// @throws IllegalArgumentException as [#answer]
-    public Message give(Message second, long now) {
+    public LatentMessage give(LatentMessage second, long now) {
         List<SignedRecord> all = records.all();
         List<SignedRecord> differing = Sums.of(all).differing(Sums.parse(second.sums()), all);
         Map<PeerId, Long> mine = Sums.versions(differing);
@@ -57,16 +57,16 @@ public final class Exchange {
                 .filter(one -> !one.getValue().equals(mine.get(one.getKey())))
                 .map(Map.Entry::getKey)
                 .toList();
-        return new Message(new byte[0], Map.of(), tell(lacking, now), wanted, List.of());
+        return new LatentMessage(new byte[0], Map.of(), tell(lacking, now), wanted, List.of());
     }
 
     /// The last.
-    public Message last(Message third, long now) {
-        return Message.of(tell(third.wanted(), now));
+    public LatentMessage last(LatentMessage third, long now) {
+        return LatentMessage.of(tell(third.wanted(), now));
     }
 
     /// For a client: who offers what it asks for, and what became of those whom it knows.
-    public Message serve(Message question, long now) {
+    public LatentMessage serve(LatentMessage question, long now) {
         Set<PeerId> authors = new LinkedHashSet<>();
         records.all().stream()
                 .filter(one -> one.record().offers().stream()
@@ -74,7 +74,7 @@ public final class Exchange {
                                 question.services().contains(offer.service().name())))
                 .forEach(one -> authors.add(one.author()));
         authors.addAll(question.wanted());
-        return Message.of(tell(authors, now));
+        return LatentMessage.of(tell(authors, now));
     }
 
     /// As much of it as a message has.

@@ -1,9 +1,9 @@
 package network.mycelium.spores.core.raft;
 
 import java.util.List;
-import network.mycelium.spores.core.raft.Answer.Accepted;
-import network.mycelium.spores.core.raft.Answer.Reason;
-import network.mycelium.spores.core.raft.Answer.Refused;
+import network.mycelium.spores.core.raft.ProposalResponse.Accepted;
+import network.mycelium.spores.core.raft.ProposalResponse.Reason;
+import network.mycelium.spores.core.raft.ProposalResponse.Refused;
 import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.raft.log.Entry.Kind;
 import network.mycelium.spores.core.raft.membership.Change;
@@ -153,7 +153,7 @@ final class Leader implements Role {
 
     // Wishes.
 
-    Answer propose(byte[] command) {
+    ProposalResponse propose(byte[] command) {
         if (!successor.isEmpty()) {
             return leaving();
         }
@@ -169,7 +169,7 @@ final class Leader implements Role {
         return new Accepted(entry.index(), entry.term());
     }
 
-    private Answer leaving() {
+    private ProposalResponse leaving() {
         return new Refused(Reason.BUSY, "leadership is being transferred to " + successor);
     }
 
@@ -179,7 +179,7 @@ final class Leader implements Role {
         return entry;
     }
 
-    Answer read(long id) {
+    ProposalResponse read(long id) {
         long index = Math.max(replica.commit(), firstIndex);
         if (reads.size() >= MAX_READS) {
             return new Refused(Reason.BUSY, MAX_READS + " reads are already pending");
@@ -188,7 +188,7 @@ final class Leader implements Role {
         return new Accepted(index, replica.term());
     }
 
-    Answer change(List<Change> changes) {
+    ProposalResponse change(List<Change> changes) {
         if (!successor.isEmpty()) {
             return leaving();
         }
@@ -235,7 +235,7 @@ final class Leader implements Role {
 
     // Succession (thesis, section 3.10).
 
-    Answer transfer(String to) {
+    ProposalResponse transfer(String to) {
         if (to.equals(replica.self) || !replica.configuration().voters().contains(to)) {
             return new Refused(Reason.INVALID, to + " is not another voter of this group");
         }

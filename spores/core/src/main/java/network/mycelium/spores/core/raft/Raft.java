@@ -3,8 +3,8 @@ package network.mycelium.spores.core.raft;
 import java.util.List;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import network.mycelium.spores.core.raft.Answer.Reason;
-import network.mycelium.spores.core.raft.Answer.Refused;
+import network.mycelium.spores.core.raft.ProposalResponse.Reason;
+import network.mycelium.spores.core.raft.ProposalResponse.Refused;
 import network.mycelium.spores.core.raft.log.DurableState;
 import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.raft.log.JournalRecord;
@@ -232,12 +232,12 @@ public final class Raft {
     /// Proposes a command. It is accepted by a leader alone, and comes about when [Output#commit] brings it.
     ///
     /// @param command must not be changed
-    public Answer propose(byte[] command) {
+    public ProposalResponse propose(byte[] command) {
         return asLeader(leader -> leader.propose(command));
     }
 
     /// Asks to read what is newest; [Output#readable] says when.
-    public Answer read(long id, long now) {
+    public ProposalResponse read(long id, long now) {
         replica.now(now);
         return asLeader(leader -> leader.read(id));
     }
@@ -245,7 +245,7 @@ public final class Raft {
     /// Changes the group. One voter comes or goes by itself; several change by way of a joint configuration, which ends
     /// by
     /// itself. A new voter must be a learner that has caught up.
-    public Answer change(List<Change> changes) {
+    public ProposalResponse change(List<Change> changes) {
         return asLeader(leader -> leader.change(changes));
     }
 
@@ -257,7 +257,7 @@ public final class Raft {
     }
 
     /// Gives the leadership to another voter, within an election time-out or not at all.
-    public Answer transfer(String to, long now) {
+    public ProposalResponse transfer(String to, long now) {
         replica.now(now);
         return asLeader(leader -> leader.transfer(to));
     }
@@ -277,7 +277,7 @@ public final class Raft {
         }
     }
 
-    private Answer asLeader(Function<Leader, Answer> wish) {
+    private ProposalResponse asLeader(Function<Leader, ProposalResponse> wish) {
         if (replica.role() instanceof Leader leader) {
             return wish.apply(leader);
         }

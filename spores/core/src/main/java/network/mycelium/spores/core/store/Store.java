@@ -53,7 +53,7 @@ public final class Store {
 
     private final Limits limits;
     final Keyspace keys = new Keyspace();
-    final Map<Long, Session> sessions = new LinkedHashMap<>();
+    final Map<Long, SessionState> sessions = new LinkedHashMap<>();
     long now;
     long lastSession;
 
@@ -99,13 +99,13 @@ public final class Store {
 
     /// Milliseconds of counted time until a session expires; 0 if there is none of that number.
     public long sessionMillis(long session) {
-        Session found = sessions.get(session);
+        SessionState found = sessions.get(session);
         return found == null ? 0 : found.ends() - now;
     }
 
     /// Whether this transaction was done already, so that it would only return its result again.
     public boolean isRepeated(Commit commit) {
-        Session session = sessions.get(commit.session());
+        SessionState session = sessions.get(commit.session());
         return session != null && session.answers().containsKey(commit.sequence());
     }
 
@@ -124,7 +124,7 @@ public final class Store {
     /// Bytes of the results that sessions keep, without those that this transaction acknowledges.
     public long keptResultBytes(Commit commit) {
         long bytes = 0;
-        for (Session session : sessions.values()) {
+        for (SessionState session : sessions.values()) {
             for (Map.Entry<Long, Result> answer : session.answers().entrySet()) {
                 boolean acknowledged = session.id == commit.session() && answer.getKey() < commit.answered();
                 if (!acknowledged && answer.getValue() instanceof Done done) {
@@ -168,7 +168,7 @@ public final class Store {
         return switch (command) {
             case Open open -> open(open);
             case Renew renew -> {
-                Session session = sessions.get(renew.session());
+                SessionState session = sessions.get(renew.session());
                 yield session == null ? ended(renew.session()) : renewed(session);
             }
             case Close close -> {
@@ -212,12 +212,12 @@ public final class Store {
         if (!open.owner().isEmpty() && own >= Math.max(1, limits.sessions() / 10)) {
             return new Refused(Reason.FULL, "this node has " + own + " sessions already, a tenth of all: close some");
         }
-        var session = new Session(++lastSession, open.owner(), open.millis(), now + open.millis(), 0);
+        var session = new SessionState(++lastSession, open.owner(), open.millis(), now + open.millis(), 0);
         sessions.put(session.id, session);
         return new Done(true, session.id, List.of());
     }
 
-    private Result renewed(Session session) {
+    private Result renewed(SessionState session) {
         session.renew(now);
         return done(true, List.of());
     }
@@ -235,7 +235,7 @@ public final class Store {
     }
 
     private Result once(Commit commit) {
-        Session session = sessions.get(commit.session());
+        SessionState session = sessions.get(commit.session());
         if (session == null) {
             return ended(commit.session());
         }
@@ -248,8 +248,9 @@ public final class Store {
         if (commit.sequence() < session.answered()) {
             return new Refused(Reason.INVALID, "the result of " + commit.sequence() + " was acknowledged already");
         }
-        if (session.answers().size() >= Session.MAX_ANSWERS) {
-            return new Refused(Reason.FULL, "the session has " + Session.MAX_ANSWERS + " results to acknowledge first");
+        if (session.answers().size() >= SessionState.MAX_ANSWERS) {
+            return new Refused(
+                    Reason.FULL, "the session has " + SessionState.MAX_ANSWERS + " results to acknowledge first");
         }
         Result result = run(commit.session(), commit.transaction());
         session.answers().put(commit.sequence(), result);

@@ -102,7 +102,7 @@ public final class StoreCodec {
                 .varint(1, store.revision())
                 .varint(2, store.now)
                 .varint(3, store.lastSession);
-        for (Session session : store.sessions.values()) {
+        for (SessionState session : store.sessions.values()) {
             ProtoWriter body = new ProtoWriter()
                     .varint(1, session.id)
                     .varint(2, session.millis)
@@ -124,7 +124,8 @@ public final class StoreCodec {
         store.now = in.number(2);
         store.lastSession = in.number(3);
         for (Fields body : in.all(4, Fields::new)) {
-            var session = new Session(body.number(1), body.text(6), body.number(2), body.number(3), body.number(4));
+            var session =
+                    new SessionState(body.number(1), body.text(6), body.number(2), body.number(3), body.number(4));
             body.all(5, Fields::new)
                     .forEach(answer -> session.answers().put(answer.number(1), decodeResult(answer.bytes(2))));
             store.sessions.put(session.id, session);

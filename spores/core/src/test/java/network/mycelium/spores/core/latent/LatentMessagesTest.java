@@ -50,20 +50,20 @@ class LatentMessagesTest {
                 .where("Service.name", chance -> "service" + chance.nextInt(100))
                 .where("Service.endpoint", chance -> "/endpoint/" + chance.nextInt(100))
                 .where("Service.attributes", this::attribute);
-        Comparisons.check(SCHEMA.message("Exchange"), messages, random, Message::parse, Message::toBytes);
+        Comparisons.check(SCHEMA.message("Exchange"), messages, random, LatentMessage::parse, LatentMessage::toBytes);
         Comparisons.check(SCHEMA.message("LatentRecord"), messages, random, RecordCodec::decode, RecordCodec::encode);
     }
 
     @Test
     void more_than_the_bound_is_refused() {
-        byte[] many = new Message(
+        byte[] many = new LatentMessage(
                         new byte[0],
                         Map.of(),
                         List.of(),
-                        Collections.nCopies(Message.MAX + 1, Signers.peer(1)),
+                        Collections.nCopies(LatentMessage.MAX + 1, Signers.peer(1)),
                         List.of())
                 .toBytes();
-        assertThatIllegalArgumentException().isThrownBy(() -> Message.parse(many));
+        assertThatIllegalArgumentException().isThrownBy(() -> LatentMessage.parse(many));
     }
 
     @Test
@@ -78,10 +78,15 @@ class LatentMessagesTest {
                         "record",
                         record,
                         "news",
-                        Message.of(List.of(new UnverifiedRecord(author, envelope, 300)))
+                        LatentMessage.of(List.of(new UnverifiedRecord(author, envelope, 300)))
                                 .toBytes(),
                         "versions",
-                        new Message(new byte[0], Map.of(author, Sums.hash(envelope)), List.of(), List.of(), List.of())
+                        new LatentMessage(
+                                        new byte[0],
+                                        Map.of(author, Sums.hash(envelope)),
+                                        List.of(),
+                                        List.of(),
+                                        List.of())
                                 .toBytes()));
     }
 }

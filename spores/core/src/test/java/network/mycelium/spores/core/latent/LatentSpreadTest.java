@@ -64,7 +64,7 @@ class LatentSpreadTest {
                 Node receiver = linked.get(peers.indexOf(to));
                 send(
                         receiver,
-                        Message.of(List.of(Samples.told(news))),
+                        LatentMessage.of(List.of(Samples.told(news))),
                         m -> receiver.take(m.records(), this, hops + 1));
             }
         }
@@ -86,17 +86,17 @@ class LatentSpreadTest {
                         if (second.isAboutSums()) {
                             send(other, exchange.give(second, simulation.nowMillis()), third -> {
                                 other.take(third.records(), this, 0);
-                                Message last = other.exchange.last(third, simulation.nowMillis());
+                                LatentMessage last = other.exchange.last(third, simulation.nowMillis());
                                 other.send(this, last, m -> take(m.records(), other, 0));
                             });
                         }
                     }));
         }
 
-        private void send(Node to, Message message, java.util.function.Consumer<Message> arrival) {
+        private void send(Node to, LatentMessage message, java.util.function.Consumer<LatentMessage> arrival) {
             byte[] bytes = message.toBytes();
             sent += bytes.length;
-            links.send(place, to.place, bytes.length, () -> arrival.accept(Message.parse(bytes)));
+            links.send(place, to.place, bytes.length, () -> arrival.accept(LatentMessage.parse(bytes)));
         }
     }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import network.mycelium.spores.core.raft.Answer.Accepted;
-import network.mycelium.spores.core.raft.Answer.Reason;
-import network.mycelium.spores.core.raft.Answer.Refused;
+import network.mycelium.spores.core.raft.ProposalResponse.Accepted;
+import network.mycelium.spores.core.raft.ProposalResponse.Reason;
+import network.mycelium.spores.core.raft.ProposalResponse.Refused;
 import network.mycelium.spores.core.raft.membership.Change;
 import network.mycelium.spores.core.raft.membership.Configuration;
 import network.mycelium.spores.core.raft.message.Message;

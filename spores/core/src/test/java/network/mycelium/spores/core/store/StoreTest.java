@@ -99,7 +99,7 @@ class StoreTest {
     @Test
     void results_that_nobody_acknowledges_have_a_bound() {
         Result last = null;
-        for (int i = 1; i <= Session.MAX_ANSWERS + 1; i++) {
+        for (int i = 1; i <= SessionState.MAX_ANSWERS + 1; i++) {
             last = store.apply(new Commit(session, i, 1, Transaction.of()));
         }
         assertThat(reason(last)).isEqualTo(Reason.FULL);

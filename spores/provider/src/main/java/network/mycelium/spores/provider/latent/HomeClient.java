@@ -19,7 +19,7 @@ import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.spores.core.home.Homes;
 import network.mycelium.spores.core.home.Homes.Source;
 import network.mycelium.spores.core.latent.Digest;
-import network.mycelium.spores.core.latent.Message;
+import network.mycelium.spores.core.latent.LatentMessage;
 import network.mycelium.spores.core.latent.SignedRecord;
 
 /// Asks its homes who offers a service, on a node that keeps no records of others. While none answers it goes
@@ -139,7 +139,7 @@ final class HomeClient implements ConnectionListener {
                         .anyMatch(offer -> offer.service().name().equals(service)))
                 .map(SignedRecord::author)
                 .toList();
-        Message question = Message.ask(service, known, KeptRecords.now() - digested >= LOOK);
+        LatentMessage question = LatentMessage.ask(service, known, KeptRecords.now() - digested >= LOOK);
         List<Multiaddr> locations = entry(home).map(Digest.Entry::location).orElse(List.of());
         var asking = new FutureTask<>(() -> exchange.ask(home, locations, question));
         Thread thread = Thread.ofVirtual().name("question to " + home).start(asking);

@@ -16,7 +16,7 @@ import network.mycelium.libp2p.PeerInfo;
 import network.mycelium.libp2p.ProtocolHandler;
 import network.mycelium.libp2p.Stream;
 import network.mycelium.spores.core.latent.Digest;
-import network.mycelium.spores.core.latent.Message;
+import network.mycelium.spores.core.latent.LatentMessage;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.core.latent.Spread;
 import network.mycelium.spores.core.latent.UnverifiedRecord;
@@ -100,7 +100,7 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     private void send(PeerId to, List<PeerId> authors) throws IOException {
         List<UnverifiedRecord> told = records.exchange(exchange -> exchange.tell(authors, KeptRecords.now()));
         try (Stream stream = open(to)) {
-            Delimited.write(stream, Message.of(told).toBytes());
+            Delimited.write(stream, LatentMessage.of(told).toBytes());
         }
     }
 
@@ -113,11 +113,11 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     ///
     /// @param locations where to look for it, beside what is known
     /// @throws IllegalArgumentException if it answers nonsense, or with a digest that it did not sign
-    Answer ask(PeerId home, List<Multiaddr> locations, Message question) throws IOException {
+    Answer ask(PeerId home, List<Multiaddr> locations, LatentMessage question) throws IOException {
         try (Stream stream = host.connect(home, locations).open(PROTOCOL)) {
             stream.timeout(TIMEOUT);
             Delimited.write(stream, question.toBytes());
-            Message answer = read(stream);
+            LatentMessage answer = read(stream);
             return new Answer(
                     answer.records(),
                     answer.digest().length == 0 ? List.of() : Digest.open(answer.digest(), home, envelopes));
@@ -154,18 +154,18 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
         try (Stream stream = open(with)) {
             Delimited.write(
                     stream, records.exchange(exchange -> exchange.begin()).toBytes());
-            Message second = read(stream);
+            LatentMessage second = read(stream);
             if (!second.isAboutSums()) {
                 return Result.EQUAL;
             }
-            Message third = records.exchange(exchange -> exchange.give(second, KeptRecords.now()));
+            LatentMessage third = records.exchange(exchange -> exchange.give(second, KeptRecords.now()));
             Delimited.write(stream, third.toBytes());
             return records.take(read(stream).records(), with) > 0 ? Result.UPDATED : Result.DIFFERENT;
         }
     }
 
-    private static Message read(Stream stream) throws IOException {
-        return Message.parse(Delimited.read(stream.input(), MAX_MESSAGE));
+    private static LatentMessage read(Stream stream) throws IOException {
+        return LatentMessage.parse(Delimited.read(stream.input(), MAX_MESSAGE));
     }
 
     @Override
@@ -193,10 +193,10 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
     }
 
     private void answer(Stream stream) throws IOException {
-        Message first = read(stream);
+        LatentMessage first = read(stream);
         if (!first.services().isEmpty()) {
             records.wasRead();
-            Message answer = records.exchange(exchange -> exchange.serve(first, KeptRecords.now()));
+            LatentMessage answer = records.exchange(exchange -> exchange.serve(first, KeptRecords.now()));
             Delimited.write(stream, (first.wantsDigest() ? answer.with(digest()) : answer).toBytes());
             return;
         }
@@ -204,10 +204,10 @@ final class LatentExchange implements ProtocolHandler, AutoCloseable {
         if (!first.isAboutSums()) {
             return;
         }
-        Message second = records.exchange(exchange -> exchange.answer(first));
+        LatentMessage second = records.exchange(exchange -> exchange.answer(first));
         Delimited.write(stream, second.toBytes());
         if (second.isAboutSums()) {
-            Message third = read(stream);
+            LatentMessage third = read(stream);
             records.take(third.records(), stream.peer());
             Delimited.write(
                     stream,

@@ -16,10 +16,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import network.mycelium.libp2p.Host;
-import network.mycelium.spores.core.raft.Answer;
-import network.mycelium.spores.core.raft.Answer.Accepted;
-import network.mycelium.spores.core.raft.Answer.Refused;
 import network.mycelium.spores.core.raft.MemberProgress;
+import network.mycelium.spores.core.raft.ProposalResponse;
+import network.mycelium.spores.core.raft.ProposalResponse.Accepted;
+import network.mycelium.spores.core.raft.ProposalResponse.Refused;
 import network.mycelium.spores.core.raft.Raft;
 import network.mycelium.spores.core.raft.RaftConfig;
 import network.mycelium.spores.core.raft.log.DurableState;
@@ -288,7 +288,8 @@ public final class Group implements Raft.Output, AutoCloseable {
         loop.offer(() -> raft.extendRestartWait(now()));
     }
 
-    private <T> CompletableFuture<T> ask(Supplier<Answer> operation, BiConsumer<CompletableFuture<T>, Accepted> then) {
+    private <T> CompletableFuture<T> ask(
+            Supplier<ProposalResponse> operation, BiConsumer<CompletableFuture<T>, Accepted> then) {
         return loop.request(result -> {
             switch (operation.get()) {
                 case Accepted a -> then.accept(result, a);

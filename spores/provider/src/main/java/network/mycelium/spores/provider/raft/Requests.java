@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import network.mycelium.spores.core.raft.Answer.Accepted;
+import network.mycelium.spores.core.raft.ProposalResponse.Accepted;
 import network.mycelium.spores.core.raft.log.Entry;
 import network.mycelium.spores.core.store.Result;
 import network.mycelium.spores.core.store.Store;

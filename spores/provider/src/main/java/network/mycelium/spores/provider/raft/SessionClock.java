@@ -1,6 +1,6 @@
 package network.mycelium.spores.provider.raft;
 
-import network.mycelium.spores.core.raft.Answer.Accepted;
+import network.mycelium.spores.core.raft.ProposalResponse.Accepted;
 import network.mycelium.spores.core.raft.Raft;
 import network.mycelium.spores.core.store.Command;
 import network.mycelium.spores.core.store.StoreCodec;

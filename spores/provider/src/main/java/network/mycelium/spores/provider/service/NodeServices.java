@@ -31,7 +31,7 @@ public final class NodeServices implements LatentSpore.Listener {
     /// In the order in which they came.
     private final List<Registered> own = new ArrayList<>();
 
-    private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
+    private final Set<ServiceWatch> watches = ConcurrentHashMap.newKeySet();
 
     private final class Registered implements Registration {
         private final Service service;
@@ -75,7 +75,7 @@ public final class NodeServices implements LatentSpore.Listener {
 
     @Deactivate
     void stop() {
-        watches.forEach(Watch::close);
+        watches.forEach(ServiceWatch::close);
     }
 
     private List<Offer> offers() {
@@ -121,13 +121,13 @@ public final class NodeServices implements LatentSpore.Listener {
             changed = !index.put(member, current).isEmpty();
         }
         if (changed) {
-            watches.forEach(Watch::look);
+            watches.forEach(ServiceWatch::look);
         }
     }
 
     @Override
     public void livingChanged() {
-        watches.forEach(Watch::look);
+        watches.forEach(ServiceWatch::look);
     }
 
     Set<PeerId> living() {
@@ -169,7 +169,9 @@ public final class NodeServices implements LatentSpore.Listener {
                     "%d watches of services are open on this node already; close those that are not needed"
                             .formatted(MAX_WATCHES));
         }
-        Watch watch = new Watch(name, () -> find(name), listener, spore.source().isPresent()).start();
+        ServiceWatch watch = new ServiceWatch(
+                        name, () -> find(name), listener, spore.source().isPresent())
+                .start();
         watches.add(watch);
         return () -> {
             watches.remove(watch);

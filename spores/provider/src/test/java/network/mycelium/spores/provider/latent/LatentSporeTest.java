@@ -18,9 +18,9 @@ import network.mycelium.libp2p.Stream;
 import network.mycelium.libp2p.core.keys.NodeKey;
 import network.mycelium.node.health.HealthCheck.Finding;
 import network.mycelium.spores.core.latent.Evidence;
+import network.mycelium.spores.core.latent.LatentMessage;
 import network.mycelium.spores.core.latent.LatentRecord;
 import network.mycelium.spores.core.latent.LatentRecord.Opinion;
-import network.mycelium.spores.core.latent.Message;
 import network.mycelium.spores.core.latent.SignedRecord;
 import network.mycelium.spores.core.latent.UnverifiedRecord;
 import network.mycelium.trust.Aspect;
@@ -109,7 +109,7 @@ class LatentSporeTest {
         tell(
                 liar,
                 witness,
-                Delimited.frame(Message.of(List.of(new UnverifiedRecord(victim.host.id(), forged, 300)))
+                Delimited.frame(LatentMessage.of(List.of(new UnverifiedRecord(victim.host.id(), forged, 300)))
                         .toBytes()));
         await().atMost(SOON)
                 .untilAsserted(() -> assertThat(witness.spore.records().evidence())
@@ -143,7 +143,7 @@ class LatentSporeTest {
         tell(
                 hostile,
                 attacked,
-                Delimited.frame(new Message(new byte[3], Map.of(), List.of(), List.of(), List.of()).toBytes()));
+                Delimited.frame(new LatentMessage(new byte[3], Map.of(), List.of(), List.of(), List.of()).toBytes()));
         for (int i = 0; i < 50; i++) {
             // They are never finished; those over the bound are reset.
             Stream stream = hostile.host.open(attacked.host.id(), LatentExchange.PROTOCOL);

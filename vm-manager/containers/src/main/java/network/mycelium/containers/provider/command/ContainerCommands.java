@@ -23,8 +23,8 @@ import network.mycelium.containers.provider.deploy.ReplicaLocator;
 import network.mycelium.containers.provider.driver.ExternalContainer;
 import network.mycelium.containers.provider.namespace.NamespaceScope;
 import network.mycelium.containers.provider.remote.CompanionLookup;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.provider.remote.Window;
 import network.mycelium.containers.provider.run.LocalDeployments;
@@ -272,7 +272,8 @@ public final class ContainerCommands implements CommandGroup {
         int tail = a.is("--tail", "all") ? -1 : a.number("--tail", follow ? 10 : -1);
         Optional<Instant> since = a.has("--since") ? Optional.of(a.get("--since", Instant.class)) : Optional.empty();
         List<ReplicaLocator.Place> where = places.of(name);
-        Function<ReplicaLocator.Place, Request> request = place -> Request.logs(place.container(), tail, since, follow);
+        Function<ReplicaLocator.Place, ContainerRequest> request =
+                place -> ContainerRequest.logs(place.container(), tail, since, follow);
         if (follow) {
             new LogFollower(reach, out).follow(() -> places.now(name), request);
         } else {
@@ -295,7 +296,10 @@ public final class ContainerCommands implements CommandGroup {
 
     private Object attach(Arguments a, PrintStream out) throws Exception {
         ReplicaLocator.Place place = places.of(a.text("DEPLOYMENT")).getFirst();
-        reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), out, out, new Window()));
+        reach.run(
+                place.node(),
+                ContainerRequest.attach(place.container()),
+                new Streams(a.input(), out, out, new Window()));
         return null;
     }
 

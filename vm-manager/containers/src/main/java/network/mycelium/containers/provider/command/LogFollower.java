@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.containers.provider.deploy.ReplicaLocator.Place;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.runtime.RuntimeFault;
 
@@ -46,10 +46,10 @@ final class LogFollower {
     /// @param now where there are any; empty if nobody wants any
     /// @param first what is asked of those that are there already; of later ones all is wanted
     /// @throws RuntimeFault if the only one cannot be read
-    void follow(Supplier<Optional<List<Place>>> now, Function<Place, Request> first) throws Exception {
+    void follow(Supplier<Optional<List<Place>>> now, Function<Place, ContainerRequest> first) throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             try {
-                Function<Place, Request> request = first;
+                Function<Place, ContainerRequest> request = first;
                 while (look(now.get(), threads, request)) {
                     if (out.checkError()) {
                         // Nobody listens any more.
@@ -67,7 +67,8 @@ final class LogFollower {
     }
 
     /// @return whether there is more to come
-    private boolean look(Optional<List<Place>> now, ExecutorService threads, Function<Place, Request> request) {
+    private boolean look(
+            Optional<List<Place>> now, ExecutorService threads, Function<Place, ContainerRequest> request) {
         places =
                 now.orElse(List.of()).stream().collect(Collectors.toMap(LogFollower::key, place -> place, (a, b) -> a));
         for (String key : readers.keySet().stream().filter(this::isRenamed).toList()) {
@@ -97,15 +98,15 @@ final class LogFollower {
                         .anyMatch(other -> other.startsWith(key + "/") || key.startsWith(other + "/"));
     }
 
-    private static Request since(Place place, Instant moment) {
-        return Request.logs(place.container(), -1, Optional.of(moment), true);
+    private static ContainerRequest since(Place place, Instant moment) {
+        return ContainerRequest.logs(place.container(), -1, Optional.of(moment), true);
     }
 
     /// Reads what one node has, until that is elsewhere.
     ///
     /// @return whether it has done its work before
-    private boolean read(Place place, Request first) throws RuntimeFault, IOException, InterruptedException {
-        Request next = first;
+    private boolean read(Place place, ContainerRequest first) throws RuntimeFault, IOException, InterruptedException {
+        ContainerRequest next = first;
         String problem = "";
         try (OutputStream lines = LogReader.lines(out, () -> name(place))) {
             do {

@@ -15,8 +15,8 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.mycelium.containers.provider.deploy.ReplicaLocator;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.runtime.RuntimeFault;
 
@@ -26,7 +26,8 @@ record LogReader(Reach reach, PrintStream out) {
     private static final int MAX_LINE = 16 << 10;
 
     /// @param named whether each line begins with the name of its replica
-    void read(List<ReplicaLocator.Place> places, Function<ReplicaLocator.Place, Request> request, boolean named)
+    void read(
+            List<ReplicaLocator.Place> places, Function<ReplicaLocator.Place, ContainerRequest> request, boolean named)
             throws Exception {
         try (ExecutorService readers = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Integer>> all = new ArrayList<>();
@@ -57,7 +58,7 @@ record LogReader(Reach reach, PrintStream out) {
     }
 
     /// @param others whether others are read too, which one that cannot be read does not end
-    private int read(ReplicaLocator.Place place, Request request, OutputStream lines, boolean others)
+    private int read(ReplicaLocator.Place place, ContainerRequest request, OutputStream lines, boolean others)
             throws RuntimeFault, IOException, InterruptedException {
         try {
             return reach.run(place.node(), request, Streams.to(lines));

@@ -22,8 +22,8 @@ import network.mycelium.containers.provider.deploy.VmMigration;
 import network.mycelium.containers.provider.deploy.VmPower;
 import network.mycelium.containers.provider.directive.NodeSelection;
 import network.mycelium.containers.provider.machine.MachineNetwork;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.provider.remote.Window;
 import network.mycelium.containers.provider.serve.Services;
@@ -86,7 +86,7 @@ public final class MachineCommands implements CommandGroup {
                 reach::order,
                 this::sign,
                 (node, deployment, disk, to) ->
-                        reach.run(node, Request.machine(deployment, List.of("export", disk)), Streams.to(to)));
+                        reach.run(node, ContainerRequest.machine(deployment, List.of("export", disk)), Streams.to(to)));
     }
 
     @Override
@@ -228,7 +228,10 @@ public final class MachineCommands implements CommandGroup {
     private Object console(Arguments a, PrintStream out) throws Exception {
         ReplicaLocator.Place place = places.of(a.text(VM)).getFirst();
         var lines = new WithoutCarriageReturns(out);
-        reach.run(place.node(), Request.attach(place.container()), new Streams(a.input(), lines, lines, new Window()));
+        reach.run(
+                place.node(),
+                ContainerRequest.attach(place.container()),
+                new Streams(a.input(), lines, lines, new Window()));
         return null;
     }
 

@@ -20,8 +20,8 @@ import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Job;
 import network.mycelium.containers.provider.directive.Directed;
 import network.mycelium.containers.provider.namespace.NamespaceScope;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.node.command.Access;
@@ -244,7 +244,7 @@ public final class JobCommands implements CommandGroup {
             try {
                 reach.run(
                         attempt.node(),
-                        Request.logs(JobLogs.name(job, attempt.id()), -1, Optional.empty(), false),
+                        ContainerRequest.logs(JobLogs.name(job, attempt.id()), -1, Optional.empty(), false),
                         Streams.to(out));
             } catch (RuntimeFault | IOException e) {
                 out.printf("(no log: %s)%n", e.getMessage());

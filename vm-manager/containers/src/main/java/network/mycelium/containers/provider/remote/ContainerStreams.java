@@ -51,9 +51,9 @@ public final class ContainerStreams implements ProtocolHandler {
         InputStream in = stream.input();
         OutputStream out = stream.output();
         stream.timeout(Reach.ANSWER);
-        Request request;
+        ContainerRequest request;
         try {
-            request = Request.parse(Delimited.read(in, Request.MAX));
+            request = ContainerRequest.parse(Delimited.read(in, ContainerRequest.MAX));
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -67,7 +67,7 @@ public final class ContainerStreams implements ProtocolHandler {
         }
     }
 
-    private int run(Stream stream, Request request, InputStream in, OutputStream out)
+    private int run(Stream stream, ContainerRequest request, InputStream in, OutputStream out)
             throws IOException, RuntimeFault, IdentityException, InterruptedException {
         Member caller = identity.member(stream.peer())
                 .filter(member -> !member.revoked())

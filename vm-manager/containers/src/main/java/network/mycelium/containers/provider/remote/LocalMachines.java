@@ -9,7 +9,7 @@ public interface LocalMachines {
     /// Runs an operation, which continues if the caller disconnects.
     ///
     /// @param deployment empty: all of them
-    /// @param order its words, as [Request#machine] has them
+    /// @param order its words, as [ContainerRequest#machine] has them
     /// @return the answer, in JSON
     /// @throws RuntimeFault with what was wrong, for people
     String run(String deployment, List<String> order) throws RuntimeFault, InterruptedException;

@@ -38,7 +38,7 @@ final class LocalWork {
     /// @return the program's exit code, 0 for a log; [#ELSEWHERE] for one that is followed, if its container is not
     ///     here any more
     /// @throws RuntimeFault with what was wrong, for people
-    static int run(LocalContainers replicas, LocalMachines machines, Request request, Streams caller)
+    static int run(LocalContainers replicas, LocalMachines machines, ContainerRequest request, Streams caller)
             throws RuntimeFault, IOException, InterruptedException {
         if (request.isRestart()) {
             return restart(replicas, request.container());
@@ -77,7 +77,7 @@ final class LocalWork {
         }
         if (request.port() > 0) {
             PortRelay.run(container, request.port(), caller);
-            return Request.FORWARDED;
+            return ContainerRequest.FORWARDED;
         }
         if (request.attach()) {
             return attach(container, caller);
@@ -116,7 +116,7 @@ final class LocalWork {
     }
 
     /// Reads a container's log as it comes, and those of all that take its place here.
-    private static int follow(LocalContainers containers, Request request, OutputStream out)
+    private static int follow(LocalContainers containers, ContainerRequest request, OutputStream out)
             throws RuntimeFault, IOException, InterruptedException {
         var query = new LogQuery(request.since(), request.tail(), true);
         String last = "";
@@ -167,7 +167,7 @@ final class LocalWork {
         }
     }
 
-    private static ExecSpec spec(Request request) {
+    private static ExecSpec spec(ContainerRequest request) {
         Map<String, String> environment =
                 request.screen().map(screen -> Map.of("TERM", screen.type())).orElse(Map.of());
         return new ExecSpec(

@@ -45,13 +45,13 @@ public final class Reach {
 
     /// Has something done with a virtual machine of a node.
     ///
-    /// @param order as [Request#machine] has it
+    /// @param order as [ContainerRequest#machine] has it
     /// @return the answer, as [JsonText] reads it
     /// @throws RuntimeFault with what was wrong, for people
     public Object order(String node, String deployment, String... order)
             throws RuntimeFault, IOException, InterruptedException {
         var answer = new ByteArrayOutputStream();
-        run(node, Request.machine(deployment, List.of(order)), Streams.to(answer));
+        run(node, ContainerRequest.machine(deployment, List.of(order)), Streams.to(answer));
         return JsonText.parse(answer.toString(StandardCharsets.UTF_8));
     }
 
@@ -60,7 +60,7 @@ public final class Reach {
     /// @param node the peer id of the container's node
     /// @return the program's exit code, 0 for a log
     /// @throws RuntimeFault with what was wrong, for people
-    public int run(String node, Request request, Streams caller)
+    public int run(String node, ContainerRequest request, Streams caller)
             throws RuntimeFault, IOException, InterruptedException {
         PeerId peer = PeerId.parse(node);
         if (peer.equals(host.id())) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import network.mycelium.component.ComponentException;
 import network.mycelium.component.ComponentManager;
 import network.mycelium.containers.images.serve.Registry;
+import network.mycelium.containers.images.serve.RegistryRequest;
 import network.mycelium.containers.images.serve.RegistryServer;
-import network.mycelium.containers.images.serve.Request;
 import network.mycelium.containers.images.serve.Response;
 import network.mycelium.containers.provider.ContainersConfig;
 import network.mycelium.containers.provider.Engine;
@@ -57,7 +57,7 @@ public final class LocalRegistry {
         }
     }
 
-    private Response held(Request request, Response response) {
+    private Response held(RegistryRequest request, Response response) {
         if (response.status() == 201 && request.path().contains("/manifests/")) {
             try {
                 ImportHold.take(manager);

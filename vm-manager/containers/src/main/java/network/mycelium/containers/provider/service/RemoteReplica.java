@@ -12,8 +12,8 @@ import network.mycelium.containers.ReplicaHandle;
 import network.mycelium.containers.ResourceUsage;
 import network.mycelium.containers.TaskStatus;
 import network.mycelium.containers.provider.driver.TaskReport;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.remote.Streams;
 import network.mycelium.containers.provider.remote.Window;
 import network.mycelium.containers.runtime.RuntimeFault;
@@ -50,13 +50,13 @@ record RemoteReplica(String name, String node, String container, Reach reach) im
 
     private TaskReport report() throws IOException, InterruptedException {
         var response = new ReportBuffer();
-        run(Request.status(container), Streams.to(response));
+        run(ContainerRequest.status(container), Streams.to(response));
         return TaskReport.parse(response.bytes.toString(StandardCharsets.UTF_8));
     }
 
     @Override
     public void logs(LogOptions options, OutputStream out) throws IOException, InterruptedException {
-        run(Request.logs(container, options.tail(), options.since(), options.follow()), Streams.to(out));
+        run(ContainerRequest.logs(container, options.tail(), options.since(), options.follow()), Streams.to(out));
     }
 
     @Override
@@ -75,30 +75,31 @@ record RemoteReplica(String name, String node, String container, Reach reach) im
 
     @Override
     public void restart() throws IOException, InterruptedException {
-        run(Request.restart(container), Streams.to(OutputStream.nullOutputStream()));
+        run(ContainerRequest.restart(container), Streams.to(OutputStream.nullOutputStream()));
     }
 
-    private Request exec(List<String> command, Optional<Screen> screen) {
+    private ContainerRequest exec(List<String> command, Optional<Screen> screen) {
         // A request without a command asks for the log.
         if (command.isEmpty()) {
             throw new IllegalArgumentException("The command is empty.");
         }
-        return Request.exec(container, List.copyOf(command), screen);
+        return ContainerRequest.exec(container, List.copyOf(command), screen);
     }
 
     @Override
     public void attach(InputStream in, OutputStream out) throws IOException, InterruptedException {
-        run(Request.attach(container), new Streams(in, out, out, new Window()));
+        run(ContainerRequest.attach(container), new Streams(in, out, out, new Window()));
     }
 
     @Override
     public void forward(int port, InputStream in, OutputStream out) throws IOException, InterruptedException {
-        if (run(Request.forward(container, port), new Streams(in, out, out, new Window())) != Request.FORWARDED) {
+        if (run(ContainerRequest.forward(container, port), new Streams(in, out, out, new Window()))
+                != ContainerRequest.FORWARDED) {
             throw new IOException("The node of %s cannot forward ports. Upgrade it".formatted(name));
         }
     }
 
-    private int run(Request request, Streams streams) throws IOException, InterruptedException {
+    private int run(ContainerRequest request, Streams streams) throws IOException, InterruptedException {
         try {
             return reach.run(node, request, streams);
         } catch (RuntimeFault e) {

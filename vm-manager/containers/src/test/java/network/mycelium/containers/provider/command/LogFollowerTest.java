@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.mycelium.containers.provider.deploy.ReplicaLocator.Place;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.provider.ssh.LocalContainers;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.log.LogQuery;
@@ -67,7 +67,8 @@ class LogFollowerTest {
         var follower = new LogFollower(reach, new PrintStream(out, true, StandardCharsets.UTF_8));
         Thread.ofVirtual().start(() -> {
             try {
-                follower.follow(() -> places, place -> Request.logs(place.container(), -1, Optional.empty(), true));
+                follower.follow(
+                        () -> places, place -> ContainerRequest.logs(place.container(), -1, Optional.empty(), true));
                 end.complete(null);
             } catch (Exception e) {
                 end.completeExceptionally(e);

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.mycelium.containers.provider.deploy.ReplicaLocator.Place;
+import network.mycelium.containers.provider.remote.ContainerRequest;
 import network.mycelium.containers.provider.remote.Reach;
-import network.mycelium.containers.provider.remote.Request;
 import network.mycelium.containers.runtime.Container;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.log.LogQuery;
@@ -62,7 +62,7 @@ class LogReaderTest {
                 List.of(names).stream()
                         .map(name -> new Place(name, NODE.toString(), name))
                         .toList(),
-                place -> Request.logs(place.container(), -1, Optional.empty(), false),
+                place -> ContainerRequest.logs(place.container(), -1, Optional.empty(), false),
                 named);
         return out.toString(StandardCharsets.UTF_8).lines().sorted().toList();
     }

@@ -41,10 +41,11 @@ class FramesTest {
 
     @Test
     void a_request_is_read_as_it_was_written() {
-        var logs = Request.logs("web.shop", 10, Optional.of(Instant.parse("2026-01-02T03:04:05Z")), true);
-        assertThat(Request.parse(logs.toBytes())).isEqualTo(logs);
-        var exec = Request.exec("web", List.of("sh", "-c", "echo \"é\"\n"), Optional.of(new Screen("xterm", 120, 40)));
-        assertThat(Request.parse(exec.toBytes())).isEqualTo(exec);
+        var logs = ContainerRequest.logs("web.shop", 10, Optional.of(Instant.parse("2026-01-02T03:04:05Z")), true);
+        assertThat(ContainerRequest.parse(logs.toBytes())).isEqualTo(logs);
+        var exec = ContainerRequest.exec(
+                "web", List.of("sh", "-c", "echo \"é\"\n"), Optional.of(new Screen("xterm", 120, 40)));
+        assertThat(ContainerRequest.parse(exec.toBytes())).isEqualTo(exec);
     }
 
     @Test
@@ -57,7 +58,7 @@ class FramesTest {
         assertThat(Path.of("../../docs/protocols/containers-work.md"))
                 .content()
                 .contains(new String(
-                        Request.exec("web", List.of("ls", "/srv"), Optional.empty())
+                        ContainerRequest.exec("web", List.of("ls", "/srv"), Optional.empty())
                                 .toBytes(),
                         StandardCharsets.UTF_8))
                 .contains("`" + line + "`", "`" + HexFormat.of().formatHex(wire.toByteArray()) + "`");
@@ -66,12 +67,13 @@ class FramesTest {
     @Test
     void whatever_comes_is_a_request_or_refused() {
         var random = new Random(Seeds.first());
-        byte[] good = Request.exec("web", List.of("ls"), Optional.empty()).toBytes();
+        byte[] good =
+                ContainerRequest.exec("web", List.of("ls"), Optional.empty()).toBytes();
         for (int i = 0; i < 20_000; i++) {
             byte[] bad = good.clone();
             bad[random.nextInt(bad.length)] = (byte) random.nextInt(128);
             try {
-                assertThat(Request.parse(bad)).isNotNull();
+                assertThat(ContainerRequest.parse(bad)).isNotNull();
             } catch (IllegalArgumentException e) {
                 assertThat(new String(bad, StandardCharsets.UTF_8)).isNotEmpty();
             }

@@ -132,7 +132,7 @@ class ReachTest {
     private int run(String container, Optional<Screen> screen, InputStream in, String script) throws Exception {
         return reach.run(
                 there.id().toString(),
-                Request.exec(container, List.of("sh", "-c", script), screen),
+                ContainerRequest.exec(container, List.of("sh", "-c", script), screen),
                 new Streams(in, out, error, window));
     }
 
@@ -234,7 +234,8 @@ class ReachTest {
                 throw new IOException("closed");
             }
         };
-        Request request = Request.exec("web", List.of("sh", "-c", "echo a; exec sleep 1000"), Optional.empty());
+        ContainerRequest request =
+                ContainerRequest.exec("web", List.of("sh", "-c", "echo a; exec sleep 1000"), Optional.empty());
         int exit = LocalWork.run(
                 containers, machines, request, new Streams(InputStream.nullInputStream(), closed, error, window));
         assertThat(exit).isNotZero();
@@ -259,13 +260,13 @@ class ReachTest {
     @Test
     void a_forwarded_port_requires_full_access_and_is_on_record() {
         String node = there.id().toString();
-        assertThatThrownBy(() -> reach.run(node, Request.forward("db", 5432), Streams.to(out)))
+        assertThatThrownBy(() -> reach.run(node, ContainerRequest.forward("db", 5432), Streams.to(out)))
                 .hasMessageContaining("db has no running container");
         access = Access.STANDARD;
-        assertThatThrownBy(() -> reach.run(node, Request.forward("web", 80), Streams.to(out)))
+        assertThatThrownBy(() -> reach.run(node, ContainerRequest.forward("web", 80), Streams.to(out)))
                 .hasMessageContaining("requires full access");
         assertThat(record).extracting(Deed::details).containsExactly("forward db: port 5432");
-        assertThatThrownBy(() -> Request.forward("web", 65_536)).hasMessageContaining("Invalid port 65536");
+        assertThatThrownBy(() -> ContainerRequest.forward("web", 65_536)).hasMessageContaining("Invalid port 65536");
     }
 
     @Test

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import network.mycelium.containers.core.Access;
+import network.mycelium.containers.core.AccessRules;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Deployment.Program;
 import network.mycelium.containers.core.Deployment.Restart;
@@ -267,7 +267,7 @@ final class DeploymentReader {
                 fields.number("number", 1, 1, MOST_REPLICAS), fields.number("weight", 1, 1, 100), names);
     }
 
-    private static Access access(Fields fields) {
+    private static AccessRules access(Fields fields) {
         List<String> services = fields.texts("services", MOST_ITEMS).stream()
                 .map(service -> service.contains(".") ? service : service + "." + Deployment.DEFAULT_NAMESPACE)
                 .toList();
@@ -281,7 +281,7 @@ final class DeploymentReader {
         DiscoveryReader.check(fields, "namespaces", namespaces, LABEL, "a namespace");
         List<String> networks = fields.texts("networks", MOST_ITEMS);
         DiscoveryReader.check(fields, "networks", networks, LABEL, "the name of a federated network");
-        var access = new Access(
+        var access = new AccessRules(
                 services, fields.texts("nodes", MOST_ITEMS), fields.truth("machines", true), namespaces, networks);
         fields.done();
         return access;

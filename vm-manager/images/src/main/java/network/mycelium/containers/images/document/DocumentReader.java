@@ -33,11 +33,11 @@ public final class DocumentReader {
 
     /// @param type what it is said to be by who gave it; empty if nobody said
     /// @throws ImageFault if it is neither index nor manifest, or could be taken for both
-    public static Document read(byte[] json, String type) throws ImageFault {
+    public static ImageDocument read(byte[] json, String type) throws ImageFault {
         return ImageJson.object("The image's document", json, MAX_DOCUMENT, fields -> document(fields, type));
     }
 
-    private static Document document(Fields fields, String type) throws ImageFault {
+    private static ImageDocument document(Fields fields, String type) throws ImageFault {
         String own = fields.text("mediaType", "");
         if (fields.has("fsLayers") || number(fields, "schemaVersion", 2) != 2) {
             throw new ImageFault("The image uses Docker's obsolete schema 1. Push it again with a current tool.");
@@ -56,9 +56,9 @@ public final class DocumentReader {
         return index ? index(fields, known) : manifest(fields, known);
     }
 
-    private static Document index(Fields fields, String type) {
+    private static ImageDocument index(Fields fields, String type) {
         List<Descriptor> manifests = fields.objects("manifests", MAX_MANIFESTS, DocumentReader::descriptor);
-        return new Document.Index(
+        return new ImageDocument.Index(
                 MediaTypes.isIndex(type) ? type : MediaTypes.INDEX,
                 fields.text("artifactType", ""),
                 manifests,
@@ -70,8 +70,8 @@ public final class DocumentReader {
         return fields.has("subject") ? Optional.of(descriptor(fields.object("subject"))) : Optional.empty();
     }
 
-    private static Document manifest(Fields fields, String type) {
-        return new Document.Manifest(
+    private static ImageDocument manifest(Fields fields, String type) {
+        return new ImageDocument.Manifest(
                 MediaTypes.isManifest(type) ? type : MediaTypes.MANIFEST,
                 fields.text("artifactType", ""),
                 descriptor(fields.object("config")),

@@ -17,14 +17,14 @@ public final class PlatformChoice {
     /// The one that was made for the platform most closely.
     ///
     /// @throws ImageFault if there is none, naming those that there are
-    public static Descriptor of(Document.Index index, Platform platform) throws ImageFault {
+    public static Descriptor of(ImageDocument.Index index, Platform platform) throws ImageFault {
         return find(index, platform)
                 .orElseThrow(() -> new ImageFault(
                         "The image has nothing for %s, only for %s.".formatted(platform, others(index))));
     }
 
     /// As [#of]; empty if there is none.
-    public static Optional<Descriptor> find(Document.Index index, Platform platform) {
+    public static Optional<Descriptor> find(ImageDocument.Index index, Platform platform) {
         return index.manifests().stream()
                 .filter(image -> !image.annotations().containsKey(KIND))
                 .filter(image -> image.platform()
@@ -39,7 +39,7 @@ public final class PlatformChoice {
         return found.variant().equals(wanted.variant()) ? "~" : found.variant();
     }
 
-    private static String others(Document.Index index) {
+    private static String others(ImageDocument.Index index) {
         String others = index.manifests().stream()
                 .flatMap(image -> image.platform().stream())
                 .map(Platform::toString)

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.fetch.Origin;
@@ -96,10 +96,10 @@ public final class Imports {
         try (Pin _ = store.pin(seen)) {
             fetcher.fetch(name, blob);
             if (MediaTypes.DOCUMENTS.contains(blob.mediaType())) {
-                Document document = store.document(blob);
+                ImageDocument document = store.document(blob);
                 for (Descriptor part : document.parts()) {
                     // An index may name more platforms than somebody has copied.
-                    if (document instanceof Document.Manifest || has(origin, name, part)) {
+                    if (document instanceof ImageDocument.Manifest || has(origin, name, part)) {
                         add(fetcher, origin, name, part, seen, depth + 1);
                     }
                 }

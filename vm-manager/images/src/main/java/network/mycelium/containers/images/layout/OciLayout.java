@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import network.mycelium.containers.images.document.Document;
 import network.mycelium.containers.images.document.DocumentReader;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Origin;
 import network.mycelium.containers.images.model.Descriptor;
@@ -40,7 +40,7 @@ final class OciLayout implements Origin {
     @Override
     public Optional<Found> find(Reference reference) throws IOException {
         byte[] json = folder.read(INDEX, DocumentReader.MAX_DOCUMENT);
-        if (!(DocumentReader.read(json, "") instanceof Document.Index index)) {
+        if (!(DocumentReader.read(json, "") instanceof ImageDocument.Index index)) {
             throw new ImageFault("%s has no list of images in %s.".formatted(name, INDEX));
         }
         List<Descriptor> images = index.manifests();

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
@@ -52,10 +52,10 @@ final class Push {
 
     private void parts(Descriptor document) throws IOException {
         done.add(document.digest());
-        Document read = store.document(document);
+        ImageDocument read = store.document(document);
         for (Descriptor part : read.parts()) {
             if (store.blob(part.digest()).isEmpty()
-                    && (read instanceof Document.Index || MediaTypes.isForeign(part.mediaType()))) {
+                    && (read instanceof ImageDocument.Index || MediaTypes.isForeign(part.mediaType()))) {
                 continue;
             }
             if (MediaTypes.DOCUMENTS.contains(part.mediaType())) {

@@ -38,7 +38,7 @@ public final class Registries implements Origin {
         this.tokens = _ -> all;
     }
 
-    private Registries(Registries free, Confinement limits) {
+    private Registries(Registries free, RegistryPolicy limits) {
         this.settings = free.settings;
         this.client = free.client.within(limits);
         var confined = new Tokens(client, settings);
@@ -46,7 +46,7 @@ public final class Registries implements Origin {
     }
 
     /// The same registries, as far as the limits permit.
-    public Registries within(Confinement limits) {
+    public Registries within(RegistryPolicy limits) {
         return new Registries(this, limits);
     }
 

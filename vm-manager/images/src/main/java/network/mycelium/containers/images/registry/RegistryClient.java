@@ -23,21 +23,21 @@ final class RegistryClient {
 
     private final RegistrySettings settings;
     private final TrustedAuthorities authorities;
-    private final Optional<Confinement> confinement;
+    private final Optional<RegistryPolicy> confinement;
 
     RegistryClient(RegistrySettings settings) {
         this(settings, new TrustedAuthorities(), Optional.empty());
     }
 
     private RegistryClient(
-            RegistrySettings settings, TrustedAuthorities authorities, Optional<Confinement> confinement) {
+            RegistrySettings settings, TrustedAuthorities authorities, Optional<RegistryPolicy> confinement) {
         this.settings = settings;
         this.authorities = authorities;
         this.confinement = confinement;
     }
 
     /// A client that checks each address before it connects.
-    RegistryClient within(Confinement limits) {
+    RegistryClient within(RegistryPolicy limits) {
         return new RegistryClient(settings, authorities, Optional.of(limits));
     }
 

@@ -27,7 +27,7 @@ final class BlobRequests {
         this.uploads = uploads;
     }
 
-    Response answer(Request request, Reference reference, Digest digest) throws IOException, RegistryError {
+    Response answer(RegistryRequest request, Reference reference, Digest digest) throws IOException, RegistryError {
         if ("DELETE".equals(request.method())) {
             return delete(digest);
         }
@@ -77,7 +77,7 @@ final class BlobRequests {
     }
 
     /// @param name of the upload, empty to begin one
-    Response upload(Request request, Reference reference, String name) throws IOException, RegistryError {
+    Response upload(RegistryRequest request, Reference reference, String name) throws IOException, RegistryError {
         if (name.isEmpty() != "POST".equals(request.method())) {
             throw Registry.unsupported();
         }
@@ -106,7 +106,8 @@ final class BlobRequests {
         };
     }
 
-    private Response begin(Request request, Reference reference, String digest) throws IOException, RegistryError {
+    private Response begin(RegistryRequest request, Reference reference, String digest)
+            throws IOException, RegistryError {
         String mount = request.query().getOrDefault("mount", "");
         if (!mount.isEmpty() && store.blob(Registry.digest(mount)).isPresent()) {
             return created(reference, Registry.digest(mount));

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.containers.images.document.Document;
 import network.mycelium.containers.images.document.DocumentReader;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.model.Descriptor;
@@ -32,7 +32,7 @@ final class ManifestRequests {
         this.referrers = new Referrers(store);
     }
 
-    Response answer(Request request, Reference reference) throws IOException, RegistryError {
+    Response answer(RegistryRequest request, Reference reference) throws IOException, RegistryError {
         return switch (request.method()) {
             case "GET", "HEAD" -> {
                 Descriptor image = find(reference);
@@ -91,7 +91,7 @@ final class ManifestRequests {
         }
     }
 
-    private Response put(Request request, Reference reference) throws IOException, RegistryError {
+    private Response put(RegistryRequest request, Reference reference) throws IOException, RegistryError {
         byte[] json = request.body().readNBytes(DocumentReader.MAX_DOCUMENT + 1);
         if (json.length > DocumentReader.MAX_DOCUMENT) {
             throw new RegistryError(413, "SIZE_INVALID", "An image's document has 4 MiB at most.");
@@ -101,13 +101,13 @@ final class ManifestRequests {
         if (!digest.matches(json)) {
             throw new RegistryError(400, "DIGEST_INVALID", "The pushed content does not match its digest.");
         }
-        Document document;
+        ImageDocument document;
         try {
             document = DocumentReader.read(json, request.header("Content-Type").replaceFirst("\\s*;.*", ""));
         } catch (ImageFault e) {
             throw new RegistryError(400, "MANIFEST_INVALID", e.getMessage());
         }
-        if (document instanceof Document.Manifest) {
+        if (document instanceof ImageDocument.Manifest) {
             for (Descriptor part : document.parts()) {
                 if (store.blob(part.digest()).isEmpty() && !MediaTypes.isForeign(part.mediaType())) {
                     throw new RegistryError(
@@ -139,7 +139,7 @@ final class ManifestRequests {
         return Response.json(200, Map.of("repositories", names));
     }
 
-    Response tags(Request request, Reference repository) throws RegistryError {
+    Response tags(RegistryRequest request, Reference repository) throws RegistryError {
         if (!"GET".equals(request.method())) {
             throw Registry.unsupported();
         }
@@ -170,7 +170,8 @@ final class ManifestRequests {
     }
 
     /// What speaks of an image, as its signatures do.
-    Response referrers(Request request, Reference repository, Digest subject) throws IOException, RegistryError {
+    Response referrers(RegistryRequest request, Reference repository, Digest subject)
+            throws IOException, RegistryError {
         if (!"GET".equals(request.method())) {
             throw Registry.unsupported();
         }

@@ -35,7 +35,7 @@ public final class Registry implements AutoCloseable {
     }
 
     /// Answers a request; what fails is an answer too.
-    public Response answer(Request request) {
+    public Response answer(RegistryRequest request) {
         try {
             return route(request);
         } catch (RegistryError e) {
@@ -48,7 +48,7 @@ public final class Registry implements AutoCloseable {
         }
     }
 
-    private Response route(Request request) throws IOException, RegistryError {
+    private Response route(RegistryRequest request) throws IOException, RegistryError {
         String path = request.path();
         if ("/v2/".equals(path) || "/v2".equals(path)) {
             return Response.json(200, Map.of()).with("Docker-Distribution-API-Version", "registry/2.0");

@@ -19,12 +19,12 @@ public final class RegistryServer implements AutoCloseable {
 
     private final WebServer server;
     private final PlainHttpRelay relay;
-    private final Function<Request, Response> registry;
+    private final Function<RegistryRequest, Response> registry;
     private final Semaphore places = new Semaphore(AT_ONCE);
 
     /// @param port 0 for any that is free
     /// @param registry as [Registry#answer]
-    public RegistryServer(int port, Function<Request, Response> registry) throws IOException {
+    public RegistryServer(int port, Function<RegistryRequest, Response> registry) throws IOException {
         this.registry = registry;
         this.server = WebServer.start(
                 "registry",
@@ -66,8 +66,9 @@ public final class RegistryServer implements AutoCloseable {
         return "localhost".equals(name) || "[::1]".equals(name) || name.matches("127(\\.\\d{1,3}){3}");
     }
 
-    private static Request request(HttpRequest http) {
-        return new Request(http.method(), http.decodedPath(), http.query().firstValues(), http.headers(), http.body());
+    private static RegistryRequest request(HttpRequest http) {
+        return new RegistryRequest(
+                http.method(), http.decodedPath(), http.query().firstValues(), http.headers(), http.body());
     }
 
     /// Cuts off all requests.

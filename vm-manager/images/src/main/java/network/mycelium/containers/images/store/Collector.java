@@ -27,11 +27,11 @@ final class Collector {
     private static final int MAX_DEPTH = 3;
 
     private final Blobs blobs;
-    private final Names names;
+    private final ImageNameFiles names;
     private final Layers layers;
     private final Pins pins;
 
-    Collector(Blobs blobs, Names names, Layers layers, Pins pins) {
+    Collector(Blobs blobs, ImageNameFiles names, Layers layers, Pins pins) {
         this.blobs = blobs;
         this.names = names;
         this.layers = layers;

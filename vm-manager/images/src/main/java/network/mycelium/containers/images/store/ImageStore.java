@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import network.mycelium.containers.images.document.ConfigDocument;
-import network.mycelium.containers.images.document.Document;
 import network.mycelium.containers.images.document.DocumentReader;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
 import network.mycelium.containers.images.model.ImageFault;
@@ -28,7 +28,7 @@ import network.mycelium.files.AtomicFiles;
 public final class ImageStore {
     private final Space space;
     private final Blobs blobs;
-    private final Names names;
+    private final ImageNameFiles names;
     private final Layers layers;
     private final Pins pins = new Pins();
     private final Collector collector;
@@ -52,7 +52,7 @@ public final class ImageStore {
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwx------"));
         this.space = new Space(home, quota, this::reclaim);
         this.blobs = new Blobs(home, space);
-        this.names = new Names(home.resolve("names"), imports);
+        this.names = new ImageNameFiles(home.resolve("names"), imports);
         this.layers = new Layers(home, space, rules);
         this.collector = new Collector(blobs, names, layers, pins);
     }
@@ -157,7 +157,7 @@ public final class ImageStore {
     }
 
     /// @throws ImageFault if it is not here, or is none
-    public Document document(Descriptor document) throws IOException {
+    public ImageDocument document(Descriptor document) throws IOException {
         return DocumentReader.read(read(document.digest(), DocumentReader.MAX_DOCUMENT), document.mediaType());
     }
 

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.mycelium.containers.images.document.Document;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.model.Descriptor;
 import network.mycelium.containers.images.model.Digest;
@@ -88,13 +88,13 @@ public final class Referrers {
         store.name(name(repository, subject), new Descriptor(MediaTypes.INDEX, digest, index.length), true);
     }
 
-    private static String kind(Document document) {
-        return document.artifactType().isEmpty() && document instanceof Document.Manifest manifest
+    private static String kind(ImageDocument document) {
+        return document.artifactType().isEmpty() && document instanceof ImageDocument.Manifest manifest
                 ? manifest.config().mediaType()
                 : document.artifactType();
     }
 
-    private static Map<String, Object> described(Descriptor artifact, Document document) {
+    private static Map<String, Object> described(Descriptor artifact, ImageDocument document) {
         Map<String, Object> described = new LinkedHashMap<>();
         described.put("mediaType", artifact.mediaType());
         described.put("digest", artifact.digest().toString());
@@ -110,7 +110,7 @@ public final class Referrers {
         List<Object> shown = new ArrayList<>();
         for (Descriptor each : artifacts) {
             if (store.blob(each.digest()).isPresent()) {
-                Document document = store.document(each);
+                ImageDocument document = store.document(each);
                 if (type.isEmpty() || type.equals(kind(document))) {
                     shown.add(described(each, document));
                 }

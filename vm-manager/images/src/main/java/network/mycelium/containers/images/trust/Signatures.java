@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import network.mycelium.containers.images.document.Document;
 import network.mycelium.containers.images.document.DocumentReader;
+import network.mycelium.containers.images.document.ImageDocument;
 import network.mycelium.containers.images.document.MediaTypes;
 import network.mycelium.containers.images.fetch.Fetcher;
 import network.mycelium.containers.images.model.Descriptor;
@@ -137,7 +137,7 @@ public final class Signatures {
                 return Optional.empty();
             }
             others.fetch(repository, artifact);
-            if (!(store.document(artifact) instanceof Document.Manifest manifest)
+            if (!(store.document(artifact) instanceof ImageDocument.Manifest manifest)
                     || !manifest.artifactType().equals(TYPE)
                     || manifest.layers().size() != 1
                     || manifest.layers().getFirst().size() > MAX_SIGNATURE) {

@@ -40,7 +40,7 @@ public record LowerLayers(List<Path> folders) {
                 if (!folder) {
                     return Optional.empty();
                 }
-                hidesLower |= Linux.hasAttribute(at, Tree.OPAQUE);
+                hidesLower |= FileSyscalls.hasAttribute(at, Tree.OPAQUE);
             }
             if (hidesLower) {
                 break;

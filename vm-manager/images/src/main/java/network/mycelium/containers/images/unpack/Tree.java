@@ -199,7 +199,7 @@ final class Tree {
         if (folders.containsKey(place)) {
             hideBelow(place);
         } else if (!Files.exists(path(place), LinkOption.NOFOLLOW_LINKS)) {
-            Linux.make(path(place), Linux.WHITEOUT, 0);
+            FileSyscalls.make(path(place), FileSyscalls.WHITEOUT, 0);
         }
     }
 
@@ -207,7 +207,7 @@ final class Tree {
     void hideBelow(String folder) throws IOException {
         opaque.add(folder);
         // Overlayfs always merges the roots, so the code that stacks the layers must omit the lower ones.
-        if (!folder.isEmpty() && !Linux.attribute(path(folder), OPAQUE, new byte[] {'y'})) {
+        if (!folder.isEmpty() && !FileSyscalls.attribute(path(folder), OPAQUE, new byte[] {'y'})) {
             throw new ImageFault("The file system of %s does not support extended attributes, which layers require."
                     .formatted(root));
         }

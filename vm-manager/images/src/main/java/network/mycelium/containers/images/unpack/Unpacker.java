@@ -141,7 +141,7 @@ public final class Unpacker {
                 link(place, entry);
                 return;
             }
-            case PIPE -> tree.make(place, path -> Linux.make(path, Linux.PIPE, 0600));
+            case PIPE -> tree.make(place, path -> FileSyscalls.make(path, FileSyscalls.PIPE, 0600));
             default -> file(place, archive);
         }
         attributes(place, entry);
@@ -185,7 +185,7 @@ public final class Unpacker {
         }
         for (Map.Entry<String, byte[]> attribute : entry.attributes().entrySet()) {
             if (isKept(attribute.getKey())) {
-                Linux.attribute(path, attribute.getKey(), attribute.getValue());
+                FileSyscalls.attribute(path, attribute.getKey(), attribute.getValue());
             }
         }
         if (entry.type() == TarEntry.Type.SYMLINK) {

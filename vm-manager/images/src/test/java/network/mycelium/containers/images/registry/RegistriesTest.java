@@ -314,13 +314,13 @@ class RegistriesTest {
         // The test has one address, which closes after the requests that stand for a public one.
         Predicate<InetAddress> isOpen = _ -> requests.size() < open;
 
-        Registries confined = registries.within(new Confinement(_ -> false, isOpen, "is closed"));
+        Registries confined = registries.within(new RegistryPolicy(_ -> false, isOpen, "is closed"));
         assertThatThrownBy(() -> confined.open(name(), LAYER, 0))
                 .isInstanceOf(DeniedException.class)
                 .hasMessage(host + " is closed");
         assertThat(requests).hasSize(open);
 
-        Registries trusted = registries.within(new Confinement(host::equals, isOpen, "is closed"));
+        Registries trusted = registries.within(new RegistryPolicy(host::equals, isOpen, "is closed"));
         trusted.open(name(), LAYER, 0).orElseThrow().close();
         assertThat(requests).anyMatch(request -> request.startsWith("/far"));
     }

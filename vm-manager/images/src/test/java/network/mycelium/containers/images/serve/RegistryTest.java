@@ -45,7 +45,7 @@ class RegistryTest {
         for (int i = 0; i < headers.length; i += 2) {
             all.put(headers[i], headers[i + 1]);
         }
-        return registry.answer(new Request(method, parts[0], query, all, new ByteArrayInputStream(body)));
+        return registry.answer(new RegistryRequest(method, parts[0], query, all, new ByteArrayInputStream(body)));
     }
 
     private Response send(String method, String address) {

@@ -20,11 +20,12 @@ record Entrance(ServiceEndpoint endpoint, int port, Optional<InetAddress> replic
     }
 
     /// @throws IOException if the service does not have the port
-    Request request(Common common, Protocol protocol, InetSocketAddress client, InetAddress own) throws IOException {
+    ClientRequest request(Common common, Protocol protocol, InetSocketAddress client, InetAddress own)
+            throws IOException {
         String node = common.settings().node();
         Access.Source source = published
                 ? new Access.Source(node, "", false, true, Optional.empty())
                 : common.addresses().source(node, client.getAddress(), own);
-        return new Request(endpoint.port(port, protocol), replica, source, client);
+        return new ClientRequest(endpoint.port(port, protocol), replica, source, client);
     }
 }

@@ -32,7 +32,7 @@ public record ForeignClient(String network, String service, int port, Protocol p
                 .port(port, protocol)
                 .orElseThrow(() -> new Refused("%s does not declare port %d".formatted(service, port)));
         // Its address would mean another host here. Port 0 gives the PROXY protocol's header without an address.
-        var request = new Request(
+        var request = new ClientRequest(
                 declared,
                 Optional.empty(),
                 Access.Source.ofNetwork(common.settings().node(), network),
@@ -50,7 +50,7 @@ public record ForeignClient(String network, String service, int port, Protocol p
         }
     }
 
-    private void stream(Common common, ServiceEndpoint endpoint, Request request) throws IOException {
+    private void stream(Common common, ServiceEndpoint endpoint, ClientRequest request) throws IOException {
         Reached<End> reached = endpoint.reach(request, common.dialer()::connection);
         End end = reached.end();
         var client = new StreamEnd(accept(end::reset));
@@ -60,7 +60,7 @@ public record ForeignClient(String network, String service, int port, Protocol p
                 () -> common.pump().join(client, end));
     }
 
-    private void datagrams(Common common, ServiceEndpoint endpoint, Request request) throws IOException {
+    private void datagrams(Common common, ServiceEndpoint endpoint, ClientRequest request) throws IOException {
         Reached<Datagrams> reached = endpoint.reach(request, common.dialer()::datagrams);
         Datagrams end = reached.end();
         var client = new StreamDatagrams(accept(end::reset));

@@ -87,11 +87,11 @@ final class Inbound {
             refuse(stream, Status.UNREACHABLE, "%s does not run on this node".formatted(open.replica()));
             return;
         }
-        var request = new Request(port.get(), replica.get().address(), source, open.client());
+        var request = new ClientRequest(port.get(), replica.get().address(), source, open.client());
         connect(endpoint, replica.get(), request, stream);
     }
 
-    private void connect(ServiceEndpoint endpoint, Replica replica, Request request, ByteStream stream)
+    private void connect(ServiceEndpoint endpoint, Replica replica, ClientRequest request, ByteStream stream)
             throws IOException {
         if (request.port().protocol() == Protocol.UDP) {
             Datagrams end = common.dialer().datagramsHere(endpoint.service(), replica, request);

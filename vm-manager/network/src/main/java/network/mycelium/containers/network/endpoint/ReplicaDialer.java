@@ -44,26 +44,26 @@ final class ReplicaDialer implements AutoCloseable {
     }
 
     /// A [ServiceEndpoint.Dial] for TCP.
-    End connection(ServiceView service, Replica replica, Request request) throws IOException {
+    End connection(ServiceView service, Replica replica, ClientRequest request) throws IOException {
         return replica.node().equals(settings.node())
                 ? ChannelEnd.of(here(service, replica, request))
                 : new StreamEnd(elsewhere(service, replica, request));
     }
 
     /// A [ServiceEndpoint.Dial] for UDP.
-    Datagrams datagrams(ServiceView service, Replica replica, Request request) throws IOException {
+    Datagrams datagrams(ServiceView service, Replica replica, ClientRequest request) throws IOException {
         return replica.node().equals(settings.node())
                 ? datagramsHere(service, replica, request)
                 : new StreamDatagrams(elsewhere(service, replica, request));
     }
 
     /// Speaks with a container on this node by UDP.
-    Datagrams datagramsHere(ServiceView service, Replica replica, Request request) throws IOException {
+    Datagrams datagramsHere(ServiceView service, Replica replica, ClientRequest request) throws IOException {
         return containers.open(container(service, replica, request));
     }
 
     /// Connects to a container on this node.
-    SocketChannel here(ServiceView service, Replica replica, Request request) throws IOException {
+    SocketChannel here(ServiceView service, Replica replica, ClientRequest request) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
             // Members of a cluster identify each other by the source address, which is local on every node.
@@ -83,7 +83,7 @@ final class ReplicaDialer implements AutoCloseable {
         }
     }
 
-    private static void tell(SocketChannel channel, ServiceView service, Request request) throws IOException {
+    private static void tell(SocketChannel channel, ServiceView service, ClientRequest request) throws IOException {
         var own = new InetSocketAddress(service.address(), request.port().port());
         // Nobody has port 0: a look at its health.
         byte[] header = request.client().getPort() == 0 ? ProxyHeader.local() : ProxyHeader.of(request.client(), own);
@@ -91,7 +91,7 @@ final class ReplicaDialer implements AutoCloseable {
     }
 
     /// Where a container on this node listens: as the service says now, for the client may have waited since it came.
-    private static InetSocketAddress container(ServiceView service, Replica replica, Request request)
+    private static InetSocketAddress container(ServiceView service, Replica replica, ClientRequest request)
             throws IOException {
         InetAddress address = replica.container()
                 .orElseThrow(() -> new IOException("%s has no address on its node yet".formatted(replica.name())));
@@ -101,7 +101,7 @@ final class ReplicaDialer implements AutoCloseable {
     }
 
     /// Asks the replica's node for a connection.
-    ByteStream elsewhere(ServiceView service, Replica replica, Request request) throws IOException {
+    ByteStream elsewhere(ServiceView service, Replica replica, ClientRequest request) throws IOException {
         if (replica.isImported()) {
             return remote.openImported(service.key(), request.port());
         }
@@ -128,7 +128,7 @@ final class ReplicaDialer implements AutoCloseable {
         });
     }
 
-    private ByteStream open(ServiceView service, Replica replica, Request request, Duration timeout)
+    private ByteStream open(ServiceView service, Replica replica, ClientRequest request, Duration timeout)
             throws IOException {
         ByteStream stream = remote.open(replica.node(), timeout);
         pending.put(stream, replica.node());

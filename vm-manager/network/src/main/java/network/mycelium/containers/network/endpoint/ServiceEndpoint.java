@@ -38,7 +38,7 @@ final class ServiceEndpoint {
     interface Dial<T> {
         /// @throws Refused if no other replica would take it either
         /// @throws IOException if it does not take the connection in time
-        T dial(ServiceView service, Replica replica, Request request) throws IOException;
+        T dial(ServiceView service, Replica replica, ClientRequest request) throws IOException;
     }
 
     private final Common common;
@@ -133,7 +133,7 @@ final class ServiceEndpoint {
     ///
     /// @throws Refused if the client may not
     /// @throws IOException if no replica could be reached in all tries
-    <T> Reached<T> reach(Request request, Dial<T> dial) throws IOException {
+    <T> Reached<T> reach(ClientRequest request, Dial<T> dial) throws IOException {
         if (!admits(request.source())) {
             throw new Refused(
                     "Access to %s is denied for this client".formatted(service().key()));
@@ -182,7 +182,7 @@ final class ServiceEndpoint {
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
-    private Optional<Replica> next(Request request, Set<Replica> tried) {
+    private Optional<Replica> next(ClientRequest request, Set<Replica> tried) {
         if (request.replica().isPresent()) {
             return chooser.at(request.replica().get(), tried);
         }
@@ -191,7 +191,7 @@ final class ServiceEndpoint {
                 : chooser.next(request.port().name(), tried);
     }
 
-    private <T> Reached<T> reach(Replica replica, Request request, EndpointPolicy policy, Dial<T> dial)
+    private <T> Reached<T> reach(Replica replica, ClientRequest request, EndpointPolicy policy, Dial<T> dial)
             throws IOException {
         int more = policy.failover() == Failover.WAIT_AND_RETRY ? policy.retries() : 0;
         while (true) {
@@ -210,7 +210,7 @@ final class ServiceEndpoint {
         }
     }
 
-    private <T> T measured(Replica replica, Request request, Dial<T> dial) throws IOException {
+    private <T> T measured(Replica replica, ClientRequest request, Dial<T> dial) throws IOException {
         long begin = System.nanoTime();
         T end = dial.dial(service(), replica, request);
         chooser.measured(replica, System.nanoTime() - begin);
@@ -218,7 +218,7 @@ final class ServiceEndpoint {
     }
 
     /// A replica did not answer a client. That counts against it only on a declared port.
-    void failed(Replica replica, Request request) {
+    void failed(Replica replica, ClientRequest request) {
         if (service().declares(request.port())) {
             chooser.failed(replica);
         }
@@ -274,7 +274,7 @@ final class ServiceEndpoint {
         var self = new InetSocketAddress(service().address(), 0);
         var source = new Access.Source(common.settings().node(), "", true);
         try {
-            measured(replica, new Request(port, Optional.empty(), source, self), common.dialer()::connection)
+            measured(replica, new ClientRequest(port, Optional.empty(), source, self), common.dialer()::connection)
                     .close();
         } catch (Refused e) {
             // Its node answers, and does not let this one look.

@@ -71,7 +71,7 @@ final class TcpListener implements AutoCloseable {
             var to = (InetSocketAddress) channel.getLocalAddress();
             Entrance entrance = entrances.of(from);
             ServiceEndpoint endpoint = entrance.endpoint();
-            Request request = entrance.request(common, Protocol.TCP, from, to.getAddress());
+            ClientRequest request = entrance.request(common, Protocol.TCP, from, to.getAddress());
             Reached<End> reached = endpoint.reach(request, common.dialer()::connection);
             End end = reached.end();
             endpoint.carry(

@@ -82,7 +82,7 @@ final class UdpListener implements AutoCloseable {
     private void serve(Flow flow, Client client) {
         try (client) {
             ServiceEndpoint endpoint = flow.entrance().endpoint();
-            Request request = flow.entrance().request(common, Protocol.UDP, client.address, address.getAddress());
+            ClientRequest request = flow.entrance().request(common, Protocol.UDP, client.address, address.getAddress());
             Reached<Datagrams> reached = endpoint.reach(request, common.dialer()::datagrams);
             Runnable reset = () -> {
                 client.close();

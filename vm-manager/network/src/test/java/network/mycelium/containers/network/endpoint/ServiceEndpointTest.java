@@ -47,7 +47,7 @@ class ServiceEndpointTest {
     @Test
     void it_needs_no_look_until_a_client_comes() throws IOException {
         assertThat(endpoint.look()).isFalse();
-        var request = new Request(
+        var request = new ClientRequest(
                 endpoint.service().ports().getFirst(),
                 Optional.empty(),
                 new Access.Source("a", "", true),

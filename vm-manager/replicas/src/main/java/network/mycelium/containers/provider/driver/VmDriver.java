@@ -18,7 +18,7 @@ import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.driver.TaskContext;
 import network.mycelium.containers.driver.TaskDriver;
 import network.mycelium.containers.images.Unpacked;
-import network.mycelium.containers.machines.qemu.Machine;
+import network.mycelium.containers.machines.qemu.VirtualMachine;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.Engine;
 import network.mycelium.containers.provider.UnfitException;
@@ -102,7 +102,7 @@ public final class VmDriver implements RuntimeDriver {
             claims.reserve(deployment, ends, context::restart);
             WantedVm wanted = wanted(deployment, document);
             endophytes.uncopied(deployment.instance());
-            Machine machine = context.interruptibly(() -> engine.start(engine.spec(deployment), wanted));
+            VirtualMachine machine = context.interruptibly(() -> engine.start(engine.spec(deployment), wanted));
             done = true;
             return running(machine, deployment, ends, () -> {});
         } finally {
@@ -123,7 +123,7 @@ public final class VmDriver implements RuntimeDriver {
                     deployment, fence, ReplicatedDevices.content(engine, spec, deployment.instance()))));
             WantedVm plain = wanted(deployment, context.document());
             var wanted = new WantedVm(deployment, plain.token(), plain.shape(), plain.admission(), disks.devices());
-            Machine machine = context.interruptibly(() -> {
+            VirtualMachine machine = context.interruptibly(() -> {
                 engine.prepare(spec, wanted);
                 return engine.start(spec, wanted);
             });
@@ -141,7 +141,7 @@ public final class VmDriver implements RuntimeDriver {
     /// Runs it, or stands by. The director has reserved its memory in both cases.
     private RuntimeTask share(Deployment deployment, String document, TaskContext context) throws Exception {
         Endophyte here = endophytes.of(deployment);
-        Optional<Machine> started =
+        Optional<VirtualMachine> started =
                 context.interruptibly(() -> here.run(engine.spec(deployment), wanted(here, deployment, document)));
         if (started.isEmpty()) {
             Health health = here.standsBy(document);
@@ -150,7 +150,7 @@ public final class VmDriver implements RuntimeDriver {
         return shared(here, started.get(), deployment, document);
     }
 
-    private RuntimeTask shared(Endophyte here, Machine machine, Deployment deployment, String document) {
+    private RuntimeTask shared(Endophyte here, VirtualMachine machine, Deployment deployment, String document) {
         var ends = new CleanupStack();
         ends.add(here::ended);
         reserve(deployment, ends);
@@ -188,11 +188,11 @@ public final class VmDriver implements RuntimeDriver {
             }
             if (deployment.hasOwnFence()) {
                 Endophyte here = endophytes.of(deployment);
-                Machine machine = here.adopt(engine.spec(deployment), wanted(here, deployment, document));
+                VirtualMachine machine = here.adopt(engine.spec(deployment), wanted(here, deployment, document));
                 done = true;
                 return shared(here, machine, deployment, document);
             }
-            Machine machine = engine.adopt(container.id(), wanted(deployment, document));
+            VirtualMachine machine = engine.adopt(container.id(), wanted(deployment, document));
             reserve(deployment, ends);
             done = true;
             return running(machine, deployment, ends, () -> {});
@@ -204,7 +204,8 @@ public final class VmDriver implements RuntimeDriver {
     }
 
     /// @param handOver migrates the VM to its standby, if it must leave this node
-    private RuntimeTask running(Machine machine, Deployment deployment, CleanupStack ends, AutoCloseable handOver) {
+    private RuntimeTask running(
+            VirtualMachine machine, Deployment deployment, CleanupStack ends, AutoCloseable handOver) {
         ends.add(() -> {
             if (isDetached(machine, deployment)) {
                 engine.detach(machine);
@@ -226,7 +227,7 @@ public final class VmDriver implements RuntimeDriver {
     }
 
     /// A VM with the hardware of older versions may have no network, and a health check says more than this.
-    private static String bootProblem(Machine machine, Deployment deployment) {
+    private static String bootProblem(VirtualMachine machine, Deployment deployment) {
         var settings = deployment.machine().orElseThrow();
         boolean isChecked = settings.hardware().bootCheck()
                 && !settings.cpuModel().isEmpty()
@@ -238,7 +239,7 @@ public final class VmDriver implements RuntimeDriver {
     }
 
     /// A VM outlives a reload of this bundle. One with a standby fails over instead.
-    private boolean isDetached(Machine machine, Deployment deployment) {
+    private boolean isDetached(VirtualMachine machine, Deployment deployment) {
         return endophytes.isReloading()
                 && deployment.hasOwnFence()
                 && !deployment.hasCopy()
@@ -249,7 +250,7 @@ public final class VmDriver implements RuntimeDriver {
 
     /// A change that the guest cannot see suspends the VM, and its next start resumes it. Placement does not count
     /// here: it follows late reports, and may change in between.
-    private boolean isSuspended(Machine machine, Deployment before) {
+    private boolean isSuspended(VirtualMachine machine, Deployment before) {
         Optional<Deployment> now = Directed.named(director, before.instance());
         if (machine.container().state() != Container.State.RUNNING
                 || before.hasReplicatedVolume()

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import network.mycelium.containers.runtime.RuntimeFault;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
 import network.mycelium.containers.runtime.device.Device;
-import network.mycelium.containers.runtime.device.Devices;
+import network.mycelium.containers.runtime.device.HostDevices;
 import network.mycelium.containers.runtime.namespace.UserNamespace;
 import network.mycelium.containers.runtime.session.ExecSpec;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
@@ -57,7 +57,7 @@ public final class Config {
     }
 
     /// @param group as [Cgroups] names it
-    public String container(Cgroups cgroups, String group, Devices machine) throws RuntimeFault {
+    public String container(Cgroups cgroups, String group, HostDevices machine) throws RuntimeFault {
         List<Device> devices = machine.nodes(spec.limits().devices());
         var linux = new LinkedHashMap<String, Object>();
         linux.put("namespaces", namespaces(cgroups.unified()));
@@ -86,7 +86,7 @@ public final class Config {
                 "process",
                 process(user, command, spec.environment(), spec.directory()),
                 "mounts",
-                Mounts.of(spec),
+                ContainerMounts.of(spec),
                 "linux",
                 linux));
     }

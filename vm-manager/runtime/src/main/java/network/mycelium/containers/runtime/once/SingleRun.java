@@ -28,9 +28,9 @@ import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
+import network.mycelium.containers.runtime.supervise.ContainerHost;
 import network.mycelium.containers.runtime.supervise.ContainerPaths;
 import network.mycelium.containers.runtime.supervise.Folders;
-import network.mycelium.containers.runtime.supervise.Machine;
 import network.mycelium.files.FileTrees;
 import network.mycelium.support.thread.Uninterruptible;
 
@@ -46,7 +46,7 @@ public final class SingleRun implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(30);
 
-    private final Machine machine;
+    private final ContainerHost machine;
     private final ContainerRun run;
     private final ContainerSpec spec;
     private final ContainerPaths paths;
@@ -59,7 +59,7 @@ public final class SingleRun implements AutoCloseable {
 
     /// @param program has the image's layers, command, environment, user and directory
     /// @throws IllegalArgumentException if the container has no command
-    public SingleRun(Machine machine, Builder program, ContainerRun run) {
+    public SingleRun(ContainerHost machine, Builder program, ContainerRun run) {
         this.machine = machine;
         this.run = run;
         this.paths = paths(machine, program.build().id());
@@ -73,20 +73,20 @@ public final class SingleRun implements AutoCloseable {
                 .build();
     }
 
-    private static ContainerPaths paths(Machine machine, String id) {
+    private static ContainerPaths paths(ContainerHost machine, String id) {
         Path state = machine.singleRuns().resolve(id);
         return new ContainerPaths(state, state.resolve("own"), state.resolve("own"));
     }
 
     /// Removes the containers whose supervisors were killed together with an earlier node process.
-    public static void removeLeftovers(Machine machine) throws IOException, RuntimeFault {
+    public static void removeLeftovers(ContainerHost machine) throws IOException, RuntimeFault {
         for (Path state : Folders.within(machine.singleRuns())) {
             machine.supervisors("once", state).forEach(ProcessHandle::destroyForcibly);
             remove(machine, state.getFileName().toString());
         }
     }
 
-    private static void remove(Machine machine, String id) throws IOException, RuntimeFault {
+    private static void remove(ContainerHost machine, String id) throws IOException, RuntimeFault {
         machine.runc().delete(id);
         machine.cgroups().remove(machine.group(id));
         FileTrees.delete(paths(machine, id).state());

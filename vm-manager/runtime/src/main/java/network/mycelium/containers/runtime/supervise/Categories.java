@@ -60,7 +60,7 @@ final class Categories {
     private static List<ContainerPaths> containers(Path state) throws IOException {
         var all = new ArrayList<ContainerPaths>();
         for (Path node : Folders.within(state)) {
-            for (String kind : List.of(Machine.CONTAINERS, Machine.SINGLE_RUNS)) {
+            for (String kind : List.of(ContainerHost.CONTAINERS, ContainerHost.SINGLE_RUNS)) {
                 try {
                     Folders.within(node.resolve(kind)).forEach(one -> all.add(new ContainerPaths(one, one, one)));
                 } catch (NoSuchFileException _) {

@@ -46,7 +46,7 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     }
 
     /// Writes all that the supervisor needs.
-    public void prepare(ContainerSpec spec, Machine machine) throws RuntimeFault, IOException {
+    public void prepare(ContainerSpec spec, ContainerHost machine) throws RuntimeFault, IOException {
         Folders.secret(state);
         Optional<String> profile =
                 spec.security().appArmor() ? machine.modules().loadProfile(machine.state()) : Optional.empty();
@@ -56,7 +56,7 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     }
 
     /// Writes the rest, once its confinement is recorded.
-    void write(ContainerSpec spec, Machine machine) throws RuntimeFault, IOException {
+    void write(ContainerSpec spec, ContainerHost machine) throws RuntimeFault, IOException {
         Folders.secret(own);
         Folders.secret(logs);
         // The container's root directory has this mode, which must not depend on the node's umask.
@@ -93,11 +93,11 @@ public record ContainerPaths(Path state, Path own, Path logs) {
             link("net", spec.foreignNetwork().get());
         }
         if (spec.input()) {
-            Runc.run(List.of("mkfifo", "-m", "600", state.resolve("in").toString()), Machine.QUICK);
+            Runc.run(List.of("mkfifo", "-m", "600", state.resolve("in").toString()), ContainerHost.QUICK);
         }
         Optional<List<String>> sysctls = new Sysctls(spec).command();
         if (sysctls.isPresent()) {
-            Runc.run(sysctls.get(), Machine.QUICK);
+            Runc.run(sysctls.get(), ContainerHost.QUICK);
         }
         // Written last: a directory without it is incomplete.
         SpecFile.write(state.resolve("spec"), spec);
@@ -142,7 +142,7 @@ public record ContainerPaths(Path state, Path own, Path logs) {
     }
 
     /// Lets a labelled container use its mounts. Each run requires it, because the node replaces files such as secrets.
-    public void relabel(ContainerSpec spec, Machine machine) throws RuntimeFault, IOException {
+    public void relabel(ContainerSpec spec, ContainerHost machine) throws RuntimeFault, IOException {
         Optional<Labels> labels = labels();
         if (labels.isPresent()) {
             new MountLabels(machine, Categories.shared(labels.get().file())).relabel(spec);

@@ -15,7 +15,7 @@ import network.mycelium.containers.runtime.spec.Mount;
 /// The SELinux labels of what a container mounts. The node relabels its own files, and never a host path.
 ///
 /// @param shared the file label without categories, which every container may use
-record MountLabels(Machine machine, String shared) {
+record MountLabels(ContainerHost machine, String shared) {
     /// Where the containers' home is in a node's.
     private static final Path IN_NODE = Path.of("state/containers");
 
@@ -45,7 +45,7 @@ record MountLabels(Machine machine, String shared) {
     void relabel(ContainerSpec spec) throws RuntimeFault, IOException {
         for (Path source : unlabelled(spec)) {
             if (isOwn(source)) {
-                Runc.run(List.of("chcon", "-RPh", shared, source.toString()), Machine.QUICK);
+                Runc.run(List.of("chcon", "-RPh", shared, source.toString()), ContainerHost.QUICK);
             }
         }
     }

@@ -46,7 +46,9 @@ public final class SecurityModules {
             }
             if (!isCurrent || !isLoaded()) {
                 Path file = Files.writeString(scratch.resolve(PROFILE), text());
-                Runc.run(List.of(parser.get().toString(), "--replace", "--skip-cache", file.toString()), Machine.QUICK);
+                Runc.run(
+                        List.of(parser.get().toString(), "--replace", "--skip-cache", file.toString()),
+                        ContainerHost.QUICK);
                 isCurrent = true;
             }
         } catch (IOException | RuntimeFault e) {

@@ -20,7 +20,7 @@ final class Selinux {
     interface Trial {
         /// @return what the policy denied it; empty if nothing
         /// @throws RuntimeFault if no container runs, with or without labels
-        Optional<String> problem(Machine machine, Labels shared) throws RuntimeFault, IOException;
+        Optional<String> problem(ContainerHost machine, Labels shared) throws RuntimeFault, IOException;
     }
 
     private static final System.Logger LOG = System.getLogger(Selinux.class.getName());
@@ -41,7 +41,7 @@ final class Selinux {
     }
 
     /// Records the labels of a new container in its directory, unless it must run without.
-    synchronized void assign(Machine machine, ContainerPaths place, ContainerSpec spec)
+    synchronized void assign(ContainerHost machine, ContainerPaths place, ContainerSpec spec)
             throws RuntimeFault, IOException {
         Optional<Labels> shared = policy.labels();
         if (shared.isEmpty() || !isUsable(machine, shared.get())) {
@@ -60,7 +60,7 @@ final class Selinux {
     }
 
     /// Tries again after each change of the policy or of its mode.
-    private boolean isUsable(Machine machine, Labels shared) throws RuntimeFault, IOException {
+    private boolean isUsable(ContainerHost machine, Labels shared) throws RuntimeFault, IOException {
         byte[] state = policy.state();
         if (!Arrays.equals(state, tried)) {
             Optional<String> problem = trial.problem(machine, shared);
@@ -79,7 +79,7 @@ final class Selinux {
     /// The policy belongs to the host's owner, so the node only offers the module.
     ///
     /// @return the commands that install it; `semodule` may not read the runtime directory
-    private static String offer(Machine machine) throws IOException {
+    private static String offer(ContainerHost machine) throws IOException {
         try (InputStream in = Selinux.class.getResourceAsStream(MODULE)) {
             Path file = Files.write(machine.settings().state().resolve(MODULE), in.readAllBytes());
             return "cp %s /root; semodule -i /root/%s".formatted(file, MODULE);

@@ -24,7 +24,7 @@ final class SelinuxTrial {
     private SelinuxTrial() {}
 
     /// @see Selinux.Trial#problem
-    static Optional<String> problem(Machine machine, Labels shared) throws RuntimeFault, IOException {
+    static Optional<String> problem(ContainerHost machine, Labels shared) throws RuntimeFault, IOException {
         Optional<String> problem = run(machine, Optional.of(Categories.draw(shared, new Random())));
         if (problem.isPresent()) {
             // A full disk must not count as the policy's answer.
@@ -36,7 +36,8 @@ final class SelinuxTrial {
         return problem;
     }
 
-    private static Optional<String> run(Machine machine, Optional<Labels> labels) throws RuntimeFault, IOException {
+    private static Optional<String> run(ContainerHost machine, Optional<Labels> labels)
+            throws RuntimeFault, IOException {
         Path own = machine.home().resolve(ID);
         var place = new ContainerPaths(machine.state().resolve(ID), own, own.resolve("logs"));
         Supervised.remove(machine, place, ID);
@@ -66,7 +67,7 @@ final class SelinuxTrial {
                 .build();
     }
 
-    private static Optional<String> outcome(Machine machine, ContainerPaths place, ContainerSpec spec)
+    private static Optional<String> outcome(ContainerHost machine, ContainerPaths place, ContainerSpec spec)
             throws RuntimeFault, IOException {
         try {
             Supervised.start(machine, place, spec).await();

@@ -18,7 +18,7 @@ import network.mycelium.support.deadline.ProcessTimeout;
 import network.mycelium.support.deadline.ProgressDeadline;
 
 /// One run of a container's program, from its start to its end, with the process that looks after it.
-public record Supervised(Machine machine, ContainerPaths place, ContainerSpec spec, ProcessHandle supervisor) {
+public record Supervised(ContainerHost machine, ContainerPaths place, ContainerSpec spec, ProcessHandle supervisor) {
     private static final Duration LONGEST_START = Duration.ofSeconds(60);
     private static final String KILL = "KILL";
     private static final Duration TO_DIE = Duration.ofSeconds(20);
@@ -29,7 +29,8 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     private static final Duration LAST_POLL = Duration.ofMillis(100);
 
     /// Returns when the program runs, or has run already.
-    public static Supervised start(Machine machine, ContainerPaths place, ContainerSpec spec) throws RuntimeFault {
+    public static Supervised start(ContainerHost machine, ContainerPaths place, ContainerSpec spec)
+            throws RuntimeFault {
         if (spec.fenceFile().isPresent()
                 && FenceFile.left(spec.fenceFile().get()).isZero()) {
             throw new RuntimeFault(spec.id() + " does not start: its fence has ended");
@@ -55,7 +56,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     }
 
     /// The supervisor writes a line when its stage is ready, and continues when it reads one.
-    private static Process superviseStaged(Machine machine, ContainerPaths place, ContainerSpec spec)
+    private static Process superviseStaged(ContainerHost machine, ContainerPaths place, ContainerSpec spec)
             throws IOException {
         Process process = machine.supervisor("run", place.state(), ContainerPaths.layers(spec))
                 .redirectError(place.state().resolve("supervisor.log").toFile())
@@ -73,7 +74,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     /// The run that an earlier process of this node began.
     ///
     /// @return null if nobody looks after it any more
-    public static Supervised find(Machine machine, ContainerPaths place, ContainerSpec spec) {
+    public static Supervised find(ContainerHost machine, ContainerPaths place, ContainerSpec spec) {
         String known = place.read("supervisor");
         return machine.supervisors("run", place.state()).stream()
                 .filter(process -> known.isEmpty() || known.equals(Long.toString(process.pid())))
@@ -188,7 +189,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
     }
 
     /// Stops a container, also one of an earlier process, and removes everything but its logs.
-    public static void remove(Machine machine, ContainerPaths place, String id) throws RuntimeFault {
+    public static void remove(ContainerHost machine, ContainerPaths place, String id) throws RuntimeFault {
         try {
             clear(machine, place, id);
             machine.cgroups().remove(machine.group(id));
@@ -199,7 +200,7 @@ public record Supervised(Machine machine, ContainerPaths place, ContainerSpec sp
         }
     }
 
-    public static void clear(Machine machine, ContainerPaths place, String id) throws RuntimeFault {
+    public static void clear(ContainerHost machine, ContainerPaths place, String id) throws RuntimeFault {
         machine.runc().delete(id);
         machine.supervisors("run", place.state()).forEach(ProcessHandle::destroyForcibly);
     }

@@ -70,7 +70,7 @@ public final class SystemdScope {
                 "--property=DefaultDependencies=no"));
         command.addAll(holder);
         try {
-            Runc.run(command, Machine.QUICK);
+            Runc.run(command, ContainerHost.QUICK);
         } catch (RuntimeFault e) {
             throw new IOException("systemd did not start the unit " + unit + ": " + e.getMessage(), e);
         }
@@ -80,7 +80,7 @@ public final class SystemdScope {
     synchronized void stop() {
         if (Files.exists(cgroups.folder("", group()))) {
             try {
-                Runc.run(List.of("systemctl", "stop", unit), Machine.QUICK);
+                Runc.run(List.of("systemctl", "stop", unit), ContainerHost.QUICK);
             } catch (RuntimeFault e) {
                 LOG.log(Level.WARNING, "The unit {0} was not stopped: {1}", unit, e.getMessage());
             }

@@ -19,14 +19,14 @@ public final class Watchdog {
 
     private static final Backoff BACKOFF = new Backoff(SILENT, Duration.ofMinutes(1));
 
-    private final Machine machine;
+    private final ContainerHost machine;
     private Process process;
     private String beat = "";
     private long heard;
     /// Doubles with each replacement, so that a watchdog which starts slowly gets to its first heartbeat.
     private Duration timeout = SILENT;
 
-    public Watchdog(Machine machine) {
+    public Watchdog(ContainerHost machine) {
         this.machine = machine;
     }
 

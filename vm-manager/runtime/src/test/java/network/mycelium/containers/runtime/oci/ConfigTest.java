@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
-import network.mycelium.containers.runtime.device.Devices;
+import network.mycelium.containers.runtime.device.HostDevices;
 import network.mycelium.containers.runtime.spec.ContainerSpec;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.containers.runtime.spec.Mount;
@@ -22,7 +22,9 @@ class ConfigTest {
     void a_read_only_mount_includes_those_below_it_only_if_they_become_read_only(String kernel, boolean isRecursive) {
         var media = new Mount(Path.of("/srv/media"), "/media", true, false);
 
-        assertThat(Mounts.bind(media, media.source(), kernel).get("options").toString())
+        assertThat(ContainerMounts.bind(media, media.source(), kernel)
+                        .get("options")
+                        .toString())
                 .endsWith(isRecursive ? "ro, rbind, rro]" : "ro, bind]");
     }
 
@@ -34,7 +36,7 @@ class ConfigTest {
                 .limits(new Limits(32 << 20, 1, 77, List.of()))
                 .build();
 
-        assertThat(new Config(spec, Confinement.NONE).container(cgroups, "/web", new Devices()))
+        assertThat(new Config(spec, Confinement.NONE).container(cgroups, "/web", new HostDevices()))
                 .contains("\"pids\"", "\"quota\"")
                 .doesNotContain("\"memory\"");
     }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.mycelium.containers.runtime.Lab;
 import network.mycelium.containers.runtime.cgroup.Cgroups;
-import network.mycelium.containers.runtime.device.Devices;
+import network.mycelium.containers.runtime.device.HostDevices;
 import network.mycelium.containers.runtime.spec.Builder;
 import network.mycelium.containers.runtime.spec.Limits;
 import network.mycelium.files.FileTrees;
@@ -34,8 +34,8 @@ class SecondVersionTest {
     void limits_and_fences_hold_on_version_2() throws Exception {
         assumeTrue(!ROOT.isEmpty(), "It takes -Dguest=/ with a kernel there, and QEMU");
         var lab = new Lab(folder);
-        Machine host = Machine.at(folder.resolve("home"), lab.settings());
-        var machine = new Machine(
+        ContainerHost host = ContainerHost.at(folder.resolve("home"), lab.settings());
+        var machine = new ContainerHost(
                 host.home(),
                 host.state(),
                 host.settings(),
@@ -43,7 +43,7 @@ class SecondVersionTest {
                 Cgroups.of(List.of(MOUNT)),
                 Optional.empty(),
                 new SecurityModules(folder),
-                new Devices());
+                new HostDevices());
         var limits = new Limits(16 << 20, 0.5, 20, List.of());
         prepare(
                 machine,
@@ -66,7 +66,7 @@ class SecondVersionTest {
         assertTrue(said.contains("left: \n"), said);
     }
 
-    private static void prepare(Machine machine, Builder spec) throws Exception {
+    private static void prepare(ContainerHost machine, Builder spec) throws Exception {
         machine.place(spec.build().id()).prepare(spec.build(), machine);
     }
 

@@ -26,7 +26,7 @@ class SelinuxTest {
     @TempDir
     Path root;
 
-    private Machine machine;
+    private ContainerHost machine;
     private Selinux selinux;
     private Optional<String> denial = Optional.empty();
     private int trials;
@@ -42,7 +42,8 @@ class SelinuxTest {
                 process = "system_u:system_r:container_t:s0"
                 file = "system_u:object_r:container_file_t:s0"
                 """);
-        machine = Machine.at(root.resolve("node/state/containers"), new Settings("runc", root.resolve("run"), 1, 1, 0));
+        machine = ContainerHost.at(
+                root.resolve("node/state/containers"), new Settings("runc", root.resolve("run"), 1, 1, 0));
         selinux = new Selinux(new SelinuxPolicy(root), (_, _) -> {
             trials++;
             return denial;

@@ -19,9 +19,9 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Access;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.state.Alarm;
@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 class AttacksTest {
     private final World world = new World();
 
-    private Statement certificate(int generation, Key key) {
+    private StatementDocument certificate(int generation, Key key) {
         return world.member(world.tip(), 1, Stubs.certificate(generation, key));
     }
 
@@ -49,7 +49,7 @@ class AttacksTest {
 
     @Test
     void one_operator_alone_directs_nothing() {
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         world.say(directive, ALICE);
         world.say(directive, ALICE);
         assertThat(world.holds(directive)).isFalse();
@@ -107,7 +107,7 @@ class AttacksTest {
     void a_removed_operator_cannot_backdate() {
         Document<Charter> first = world.tip();
         world.amend(next -> next.remove("op2"), ALICE, BOB);
-        Statement late = world.member(first, Fields.MAX_UINT32, Stubs.certificate(1, MACHINE));
+        StatementDocument late = world.member(first, Fields.MAX_UINT32, Stubs.certificate(1, MACHINE));
         assertThat(world.say(late, CAROL)).isInstanceOf(Outcome.Nothing.class);
         assertThat(world.store.holding().members()).isEmpty();
         assertThat(world.other().holding().members()).isEmpty();
@@ -115,9 +115,10 @@ class AttacksTest {
 
     @Test
     void what_a_removed_operator_said_stands_only_by_a_root() {
-        Statement listed = certificate(1, MACHINE);
+        StatementDocument listed = certificate(1, MACHINE);
         Key other = Stubs.key("other");
-        Statement unlisted = Stubs.member(world.genesis, world.tip(), other.peer(), 1, Stubs.certificate(1, other));
+        StatementDocument unlisted =
+                Stubs.member(world.genesis, world.tip(), other.peer(), 1, Stubs.certificate(1, other));
         world.say(listed, CAROL);
         world.say(unlisted, CAROL);
         world.amend(next -> next.remove("op2").standing(Set.of(hash(listed))), ALICE, BOB);
@@ -148,12 +149,13 @@ class AttacksTest {
         List<Key> fresh = keys("fresh", 4);
         world.amend(n -> n.validators(old).rule(new Rule("directive", 0, false)), ALICE, BOB);
         Document<Charter> then = world.tip();
-        Statement first = world.directive("d", 1, 1);
+        StatementDocument first = world.directive("d", 1, 1);
         world.say(first, old.get(0), old.get(1), old.get(2));
         assertThat(world.holds(first)).isTrue();
         world.amend(n -> n.validators(fresh), ALICE, BOB);
         assertThat(world.holds(first)).isFalse();
-        Statement late = Stubs.statement(world.genesis, then, new Register("directive", "d"), 9, 0, new byte[] {1});
+        StatementDocument late =
+                Stubs.statement(world.genesis, then, new Register("directive", "d"), 9, 0, new byte[] {1});
         world.say(late, old.toArray(new Key[0]));
         assertThat(world.holds(late)).isFalse();
         // A key that is in both sets does not count for what it said before without a break either.
@@ -164,7 +166,7 @@ class AttacksTest {
     void a_quorum_is_n_less_a_third_and_operators_do_not_make_up_for_it() {
         List<Key> seven = keys("v", 7);
         world.amend(n -> n.validators(seven).rule(new Rule("directive", 0, false)), ALICE, BOB);
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         world.say(directive, seven.get(0), seven.get(1), seven.get(2), seven.get(3), ALICE, BOB, CAROL);
         assertThat(world.holds(directive)).isFalse();
         world.say(directive, seven.get(4));
@@ -203,20 +205,21 @@ class AttacksTest {
     @Test
     void nobody_revokes_an_operator() {
         String alice = ALICE.peer();
-        Statement revocation = Stubs.member(world.genesis, world.tip(), alice, Fields.MAX_UINT32, Member.revoked(9));
+        StatementDocument revocation =
+                Stubs.member(world.genesis, world.tip(), alice, Fields.MAX_UINT32, MemberBody.revoked(9));
         world.say(revocation, BOB);
         assertThat(world.store.holding().whose(ALICE)).get().isInstanceOf(Holding.Who.IsOperator.class);
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         world.say(directive, ALICE, CAROL);
         assertThat(world.holds(directive)).isTrue();
     }
 
     @Test
     void the_highest_sequence_is_outranked_by_the_next_charter() {
-        Statement last = world.directive("d", Fields.MAX_UINT32, 1);
+        StatementDocument last = world.directive("d", Fields.MAX_UINT32, 1);
         world.say(last, ALICE, BOB);
         world.amend(same(), BOB, CAROL);
-        Statement next = world.directive("d", 1, 2);
+        StatementDocument next = world.directive("d", 1, 2);
         world.say(next, BOB, CAROL);
         assertThat(world.holds(next)).isTrue();
     }
@@ -224,7 +227,7 @@ class AttacksTest {
     @Test
     void a_lone_proposal_of_the_last_sequence_blocks_nobody() {
         world.say(world.directive("d", Fields.MAX_UINT32, 1), CAROL);
-        Statement honest = world.directive("d", 1, 2);
+        StatementDocument honest = world.directive("d", 1, 2);
         world.say(honest, ALICE, BOB);
         assertThat(world.holds(honest)).isTrue();
         assertThat(world.other().holding().all("directive")).hasSize(1);
@@ -245,11 +248,11 @@ class AttacksTest {
 
     @Test
     void no_certificate_makes_an_operator() {
-        var full = new Member(1, false, java.util.Optional.of(MACHINE), "m", Access.FULL, List.of(), List.of());
+        var full = new MemberBody(1, false, java.util.Optional.of(MACHINE), "m", Access.FULL, List.of(), List.of());
         world.say(world.member(world.tip(), 1, full), ALICE);
-        Member member = world.store.holding().member(ID).orElseThrow().member();
+        MemberBody member = world.store.holding().member(ID).orElseThrow().member();
         assertThat(member.access().effective()).isEqualTo(Access.STANDARD);
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         world.say(directive, ALICE, MACHINE);
         assertThat(world.holds(directive)).isFalse();
     }
@@ -264,12 +267,12 @@ class AttacksTest {
             world.offer(Stubs.rotation(half, MACHINE));
             world.offer(Stubs.rotation(half, key));
             world.offer(rotation(1, key, Stubs.key("y" + i)));
-            Statement invented =
+            StatementDocument invented =
                     Stubs.statement(world.genesis, world.tip(), new Register("k" + i, ""), 1, 0, new byte[0]);
             world.say(invented, THIEF, key);
         }
         assertThat(world.store.digests()).hasSize(before);
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         byte[] bytes = directive.toBytes();
         List<network.mycelium.identity.core.document.Signature> junk = new java.util.ArrayList<>();
         for (int i = 0; i < 200; i++) {
@@ -288,7 +291,7 @@ class AttacksTest {
             world.say(world.directive("flood" + i, Fields.MAX_UINT32, 1), CAROL);
         }
         assertThat(world.store.holding().proposals()).hasSize(16);
-        Statement honest = world.directive("d", 1, 1);
+        StatementDocument honest = world.directive("d", 1, 1);
         world.say(honest, ALICE);
         assertThat(world.store.holding().proposals()).hasSize(17);
         world.say(honest, BOB);
@@ -297,9 +300,9 @@ class AttacksTest {
 
     @Test
     void a_revocation_beats_a_renewal_whichever_comes_first() {
-        Statement certificate = certificate(1, MACHINE);
-        Statement revocation = world.member(world.tip(), 1, Member.revoked(1));
-        Statement renewal = Stubs.renewal(world.genesis, world.tip(), ID, 99, 1, Long.MAX_VALUE);
+        StatementDocument certificate = certificate(1, MACHINE);
+        StatementDocument revocation = world.member(world.tip(), 1, MemberBody.revoked(1));
+        StatementDocument renewal = Stubs.renewal(world.genesis, world.tip(), ID, 99, 1, Long.MAX_VALUE);
         world.say(certificate, ALICE);
         world.say(revocation, BOB);
         world.say(renewal, ALICE);
@@ -356,7 +359,7 @@ class AttacksTest {
     @Test
     void nothing_of_another_network_or_of_a_lost_fork_counts() {
         var stranger = new World(Stubs.genesis(3, 1, List.of(ALICE, BOB, CAROL, THIEF), List.of()));
-        Statement foreign = stranger.directive("d", 1, 1);
+        StatementDocument foreign = stranger.directive("d", 1, 1);
         assertThat(world.say(foreign, ALICE, BOB)).isInstanceOf(Outcome.Refused.class);
         Charter next =
                 NextCharter.after(stranger.store, 1, NOW).threshold(4).charter().content();
@@ -366,7 +369,7 @@ class AttacksTest {
         Charter winner =
                 NextCharter.after(world.store, 2, NOW).threshold(2).charter().content();
         world.offer(Stubs.charter(loser, ALICE, BOB, CAROL));
-        Statement lost = world.directive("d", 1, 1);
+        StatementDocument lost = world.directive("d", 1, 1);
         world.say(lost, ALICE, BOB);
         assertThat(world.holds(lost)).isTrue();
         world.offer(Stubs.charter(winner, ALICE, BOB));
@@ -376,10 +379,10 @@ class AttacksTest {
 
     @Test
     void a_certificate_from_before_the_past_was_closed_stays_void() {
-        Statement certificate = certificate(1, MACHINE);
+        StatementDocument certificate = certificate(1, MACHINE);
         world.say(certificate, ALICE);
-        world.say(world.member(world.tip(), 1, Member.revoked(1)), ALICE);
-        Statement stays = world.directive("d", 1, 1);
+        world.say(world.member(world.tip(), 1, MemberBody.revoked(1)), ALICE);
+        StatementDocument stays = world.directive("d", 1, 1);
         world.say(stays, ALICE, BOB);
         world.amend(NextCharter::close, ALICE, BOB);
         world.say(certificate, ALICE);
@@ -391,7 +394,7 @@ class AttacksTest {
 
     @Test
     void no_clock_decides_what_holds() {
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         byte[] item = Stubs.statement(directive, ALICE, BOB);
         for (long clock : new long[] {0, NOW, Long.MAX_VALUE / 2}) {
             var store = new DocumentStore(world.genesis, Stubs.CHECK);
@@ -433,7 +436,7 @@ class AttacksTest {
                 NextCharter.after(world.store, 1, NOW).threshold(3).charter().content();
         var joining = new DocumentStore(world.genesis, Stubs.CHECK);
         joining.pin(new Pin(1, network.mycelium.identity.core.wire.Hash.sha256(next.toBytes())));
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         byte[] item = Stubs.statement(directive, ALICE, BOB);
         assertThat(joining.offer(item, Sender.member("p"), NOW)).isInstanceOf(Outcome.NeedsPinned.class);
         assertThat(joining.holding().all()).isEmpty();
@@ -444,7 +447,7 @@ class AttacksTest {
 
     @Test
     void what_is_said_once_is_not_done_again_after_it_was_forgotten() {
-        Statement order =
+        StatementDocument order =
                 Stubs.statement(world.genesis, world.tip(), new Register("order", "o"), 1, NOW + 1_000, new byte[] {1});
         byte[] item = Stubs.statement(order, ALICE);
         world.offer(item);
@@ -453,7 +456,8 @@ class AttacksTest {
         assertThat(world.holds(order)).isFalse();
         world.store.offer(item, Sender.member("peer"), NOW);
         assertThat(world.holds(order)).isFalse();
-        Statement endless = Stubs.statement(world.genesis, world.tip(), new Register("order", "e"), 1, 0, new byte[0]);
+        StatementDocument endless =
+                Stubs.statement(world.genesis, world.tip(), new Register("order", "e"), 1, 0, new byte[0]);
         assertThat(world.say(endless, ALICE)).isInstanceOf(Outcome.Refused.class);
     }
 }

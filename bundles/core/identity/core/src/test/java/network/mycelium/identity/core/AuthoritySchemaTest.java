@@ -14,8 +14,8 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.wire.Hash;
@@ -89,12 +89,12 @@ class AuthoritySchemaTest {
     }
 
     private void compareBody(byte[] document) throws Exception {
-        Statement statement = Statement.parse(document);
-        if (statement.kind().equals(Member.KIND)) {
+        StatementDocument statement = StatementDocument.parse(document);
+        if (statement.kind().equals(MemberBody.KIND)) {
             compareDamaged(
                     "Member",
                     statement.body(),
-                    body -> Member.parse(statement.register().key(), body));
+                    body -> MemberBody.parse(statement.register().key(), body));
         } else if (statement.kind().equals(Renewal.KIND)) {
             compareDamaged("Renewal", statement.body(), Renewal::parse);
         }
@@ -109,7 +109,7 @@ class AuthoritySchemaTest {
                 switch (Item.parse(item)) {
                     case Item.OfCharter(Signed signed) -> compare(signed, "Charter", Charter::parse);
                     case Item.OfStatement(Signed signed) -> {
-                        compare(signed, "Statement", Statement::parse);
+                        compare(signed, "Statement", StatementDocument::parse);
                         compareBody(signed.document());
                     }
                     case Item.OfRotation(Signed signed) -> compare(signed, "Rotation", Rotation::parse);

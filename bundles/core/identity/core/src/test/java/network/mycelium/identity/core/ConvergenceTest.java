@@ -14,7 +14,7 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.MemberState;
 import network.mycelium.identity.core.state.Pin;
@@ -166,7 +166,7 @@ class ConvergenceTest {
                             .append(describe(s));
                 }
                 case Item.OfStatement(Signed s) ->
-                    out.append(Statement.parse(s.document()).register()).append(describe(s));
+                    out.append(StatementDocument.parse(s.document()).register()).append(describe(s));
                 case Item.OfRotation(Signed s) -> out.append("rotation ").append(describe(s));
                 case Item.OfRoot(RootList list) -> out.append("list ").append(list.root());
             }

@@ -17,7 +17,7 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.store.DocumentStore;
@@ -60,7 +60,7 @@ class DocumentPageTest {
         return item.toBytes();
     }
 
-    private byte[] said(Statement statement, int... keys) {
+    private byte[] said(StatementDocument statement, int... keys) {
         return offered(new Item.OfStatement(sign(SigningInput.STATEMENT, statement.toBytes(), keys)));
     }
 
@@ -77,11 +77,11 @@ class DocumentPageTest {
         all.put("charter", offered(new Item.OfCharter(sign(SigningInput.CHARTER, next, 1, 2))));
 
         var tip = store.holding().tip();
-        Statement certificate = Stubs.member(genesis, tip, id, 1, Stubs.certificate(1, key(4)));
+        StatementDocument certificate = Stubs.member(genesis, tip, id, 1, Stubs.certificate(1, key(4)));
         all.put("certificate-body", certificate.body());
         all.put("certificate-statement", certificate.toBytes());
         all.put("certificate", said(certificate, 2));
-        Statement renewal = Stubs.renewal(genesis, tip, id, 1, 1, YEAR_2100);
+        StatementDocument renewal = Stubs.renewal(genesis, tip, id, 1, 1, YEAR_2100);
         all.put("renewal-body", renewal.body());
         all.put("renewal", said(renewal, 1));
         byte[] rotation = new Rotation(genesis.hash(), id, 1, key(4), key(5)).toBytes();

@@ -12,8 +12,8 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.verify.Sender;
@@ -33,7 +33,7 @@ class FuzzTest {
     private record Parser(String name, byte[] sample, Consumer<byte[]> parse) {}
 
     private List<Parser> parsers() {
-        Statement member = world.member(world.tip(), 1, Stubs.certificate(1, World.MACHINE));
+        StatementDocument member = world.member(world.tip(), 1, Stubs.certificate(1, World.MACHINE));
         byte[] charter = network.mycelium.identity.core.signer.NextCharter.after(world.store, 1, World.NOW)
                 .charter()
                 .bytes();
@@ -50,11 +50,13 @@ class FuzzTest {
                         b -> same(b, Genesis.parse(b).toBytes())),
                 new Parser("charter", charter, b -> same(b, Charter.parse(b).toBytes())),
                 new Parser(
-                        "statement", statement, b -> same(b, Statement.parse(b).toBytes())),
+                        "statement",
+                        statement,
+                        b -> same(b, StatementDocument.parse(b).toBytes())),
                 new Parser(
                         "member",
                         member.body(),
-                        b -> same(b, Member.parse(World.ID, b).toBytes())),
+                        b -> same(b, MemberBody.parse(World.ID, b).toBytes())),
                 new Parser(
                         "renewal",
                         new Renewal(1, 7).toBytes(),

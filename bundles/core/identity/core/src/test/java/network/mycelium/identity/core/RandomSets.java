@@ -22,8 +22,8 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
@@ -207,7 +207,7 @@ final class RandomSets {
         Document<Charter> under = random.nextInt(3) > 0 ? charters.getLast() : pick(charters);
         long sequence = 1L + random.nextInt(3);
         long expires = random.nextInt(3) * 1_000_000L;
-        Statement statement = switch (random.nextInt(7)) {
+        StatementDocument statement = switch (random.nextInt(7)) {
             case 0, 1 -> member(under, sequence, expires);
             case 2 -> Stubs.renewal(genesis, under, id(), sequence, 1 + random.nextInt(2), 1_000 + random.nextInt(4));
             case 3 ->
@@ -239,11 +239,12 @@ final class RandomSets {
         return random.nextBoolean() ? pick(MACHINE_IDS) : pick(IDS);
     }
 
-    private Statement member(Document<Charter> under, long sequence, long expires) {
+    private StatementDocument member(Document<Charter> under, long sequence, long expires) {
         int machine = random.nextInt(3);
         int generation = 1 + random.nextInt(2);
         Key first = generation == 1 ? MACHINES.get(machine) : pick(MACHINES);
-        Member member = random.nextInt(4) == 0 ? Member.revoked(generation) : Stubs.certificate(generation, first);
+        MemberBody member =
+                random.nextInt(4) == 0 ? MemberBody.revoked(generation) : Stubs.certificate(generation, first);
         return Stubs.statement(
                 genesis, under, Register.member(MACHINE_IDS.get(machine)), sequence, expires, member.toBytes());
     }

@@ -20,8 +20,8 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.wire.Hash;
@@ -35,7 +35,7 @@ final class Reference {
     private final Document<Genesis> genesis;
     private final Optional<Pin> pin;
     private final Map<Hash, Doc<Charter>> charters = new TreeMap<>();
-    private final Map<Hash, Doc<Statement>> statements = new TreeMap<>();
+    private final Map<Hash, Doc<StatementDocument>> statements = new TreeMap<>();
     private final Map<Hash, Doc<Rotation>> rotations = new TreeMap<>();
     private final Map<Hash, RootList> lists = new HashMap<>();
 
@@ -46,7 +46,7 @@ final class Reference {
             switch (Item.parse(item)) {
                 case Item.OfCharter(Signed s) -> put(charters, Charter.parse(s.document()), s, SigningInput.CHARTER);
                 case Item.OfStatement(Signed s) ->
-                    put(statements, Statement.parse(s.document()), s, SigningInput.STATEMENT);
+                    put(statements, StatementDocument.parse(s.document()), s, SigningInput.STATEMENT);
                 case Item.OfRotation(Signed s) ->
                     put(rotations, Rotation.parse(s.document()), s, SigningInput.ROTATION);
                 case Item.OfRoot(RootList list) -> lists.put(list.root(), list);
@@ -129,27 +129,27 @@ final class Reference {
     private final class Judge {
         final List<Document<Charter>> path;
         final Charter c;
-        final Map<Register, List<Doc<Statement>>> registers = new TreeMap<>();
+        final Map<Register, List<Doc<StatementDocument>>> registers = new TreeMap<>();
 
         Judge(List<Document<Charter>> path) {
             this.path = path;
             this.c = path.getLast().content();
-            for (Doc<Statement> s : statements.values()) {
+            for (Doc<StatementDocument> s : statements.values()) {
                 registers
                         .computeIfAbsent(s.content().register(), r -> new ArrayList<>())
                         .add(s);
             }
         }
 
-        boolean speaks(Doc<Statement> s) {
-            Statement t = s.content();
+        boolean speaks(Doc<StatementDocument> s) {
+            StatementDocument t = s.content();
             return t.network().equals(genesis.hash())
                     && t.charter() < path.size()
                     && path.get(t.charter()).hash().equals(t.charterHash())
                     && t.charter() >= c.floor();
         }
 
-        Set<Key> ops(Doc<Statement> s) {
+        Set<Key> ops(Doc<StatementDocument> s) {
             Set<Key> all = new HashSet<>();
             for (Operator o : c.operators()) {
                 if (speaks(s)
@@ -161,7 +161,7 @@ final class Reference {
             return all;
         }
 
-        Set<Key> vals(Doc<Statement> s) {
+        Set<Key> vals(Doc<StatementDocument> s) {
             Set<Key> all = new HashSet<>();
             for (Key v : c.validators()) {
                 if (speaks(s)
@@ -173,7 +173,7 @@ final class Reference {
             return all;
         }
 
-        Set<Hash> roots(Doc<Statement> s) {
+        Set<Hash> roots(Doc<StatementDocument> s) {
             Set<Hash> all = new HashSet<>();
             for (Hash root : c.roots()) {
                 if (lists.containsKey(root) && lists.get(root).statements().contains(s.hash())) {
@@ -183,7 +183,7 @@ final class Reference {
             return all;
         }
 
-        boolean satisfied(Doc<Statement> s) {
+        boolean satisfied(Doc<StatementDocument> s) {
             Rule rule = c.rule(s.content().kind());
             if (rule.once() && s.content().expires() == 0) {
                 return false;
@@ -193,7 +193,7 @@ final class Reference {
                     || (rule.quorum() ? vals(s).size() >= n - (n - 1) / 3 : ops(s).size() >= rule.operators());
         }
 
-        int rank(Doc<Statement> a, Doc<Statement> b) {
+        int rank(Doc<StatementDocument> a, Doc<StatementDocument> b) {
             List<Comparable<?>> one = rank(a);
             List<Comparable<?>> two = rank(b);
             for (int i = 0; i < one.size(); i++) {
@@ -206,8 +206,8 @@ final class Reference {
             return 0;
         }
 
-        List<Comparable<?>> rank(Doc<Statement> s) {
-            Statement t = s.content();
+        List<Comparable<?>> rank(Doc<StatementDocument> s) {
+            StatementDocument t = s.content();
             List<Comparable<?>> all = new ArrayList<>();
             t.member().ifPresent(m -> all.addAll(List.of(m.generation(), m.revoked())));
             t.renewal().ifPresent(r -> all.addAll(List.of(r.generation(), r.expires())));
@@ -215,14 +215,14 @@ final class Reference {
             return all;
         }
 
-        Optional<Doc<Statement>> holds(Register r) {
+        Optional<Doc<StatementDocument>> holds(Register r) {
             return registers.getOrDefault(r, List.of()).stream()
                     .filter(this::satisfied)
                     .max(this::rank);
         }
 
         /// Not forgotten: nothing satisfied outranks it with at least its support.
-        boolean kept(Doc<Statement> s) {
+        boolean kept(Doc<StatementDocument> s) {
             return registers.get(s.content().register()).stream()
                     .noneMatch(t -> satisfied(t)
                             && rank(t, s) > 0
@@ -246,8 +246,8 @@ final class Reference {
                     out.append(key.point()).append(" is ").append(id).append('\n'));
         }
 
-        void writeMember(String id, Doc<Statement> s, StringBuilder out, Map<Key, String> whose) {
-            Member m = s.content().member().orElseThrow();
+        void writeMember(String id, Doc<StatementDocument> s, StringBuilder out, Map<Key, String> whose) {
+            MemberBody m = s.content().member().orElseThrow();
             if (m.revoked()) {
                 return;
             }
@@ -262,7 +262,7 @@ final class Reference {
                 keys.add(next.getFirst());
             }
             long expires = s.content().expires();
-            for (Doc<Statement> r : registers.getOrDefault(Register.renewal(id), List.of())) {
+            for (Doc<StatementDocument> r : registers.getOrDefault(Register.renewal(id), List.of())) {
                 if (expires != 0
                         && satisfied(r)
                         && kept(r)

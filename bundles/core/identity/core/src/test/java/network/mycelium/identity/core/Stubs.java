@@ -15,9 +15,9 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Access;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.wire.Hash;
@@ -64,7 +64,7 @@ public final class Stubs {
         return new Item.OfCharter(signed(SigningInput.CHARTER, charter.toBytes(), List.of(keys))).toBytes();
     }
 
-    public static byte[] statement(Statement statement, Key... keys) {
+    public static byte[] statement(StatementDocument statement, Key... keys) {
         return new Item.OfStatement(signed(SigningInput.STATEMENT, statement.toBytes(), List.of(keys))).toBytes();
     }
 
@@ -100,16 +100,16 @@ public final class Stubs {
         return Document.genesis(genesis.toBytes());
     }
 
-    public static Member certificate(int generation, Key first) {
-        return new Member(generation, false, Optional.of(first), "m", Access.STANDARD, List.of("hypha"), List.of());
+    public static MemberBody certificate(int generation, Key first) {
+        return new MemberBody(generation, false, Optional.of(first), "m", Access.STANDARD, List.of("hypha"), List.of());
     }
 
-    public static Statement member(
-            Document<Genesis> genesis, Document<Charter> under, String id, long sequence, Member m) {
+    public static StatementDocument member(
+            Document<Genesis> genesis, Document<Charter> under, String id, long sequence, MemberBody m) {
         return statement(genesis, under, Register.member(id), sequence, 0, m.toBytes());
     }
 
-    public static Statement renewal(
+    public static StatementDocument renewal(
             Document<Genesis> genesis,
             Document<Charter> under,
             String id,
@@ -119,14 +119,14 @@ public final class Stubs {
         return statement(genesis, under, Register.renewal(id), sequence, 0, new Renewal(generation, expires).toBytes());
     }
 
-    public static Statement statement(
+    public static StatementDocument statement(
             Document<Genesis> genesis,
             Document<Charter> under,
             Register register,
             long sequence,
             long expires,
             byte[] body) {
-        return Statement.of(
+        return StatementDocument.of(
                 genesis.hash(), register, under.content().version(), under.hash(), sequence, 5, expires, body);
     }
 }

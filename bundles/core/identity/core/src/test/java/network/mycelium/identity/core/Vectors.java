@@ -19,8 +19,8 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.state.Pin;
@@ -126,12 +126,12 @@ final class Vectors {
                 HEX.formatHex(keys.get(signer).sign(input)));
     }
 
-    private Statement directive(DocumentStore store, String name, long sequence, int body) {
+    private StatementDocument directive(DocumentStore store, String name, long sequence, int body) {
         return Stubs.statement(
                 genesis, store.holding().tip(), new Register("directive", name), sequence, 0, new byte[] {(byte) body});
     }
 
-    private Statement member(DocumentStore store, long sequence, Member member) {
+    private StatementDocument member(DocumentStore store, long sequence, MemberBody member) {
         return Stubs.member(genesis, store.holding().tip(), machine.peer(), sequence, member);
     }
 
@@ -146,7 +146,7 @@ final class Vectors {
         document("statement", statement);
         signature(SigningInput.STATEMENT, statement, bob);
         document("statement", member(founded, 1, Stubs.certificate(1, machine)).toBytes());
-        document("statement", member(founded, 2, Member.revoked(1)).toBytes());
+        document("statement", member(founded, 2, MemberBody.revoked(1)).toBytes());
         document(
                 "statement",
                 Stubs.renewal(genesis, founded.holding().tip(), machine.peer(), 1, 1, 99)
@@ -273,7 +273,7 @@ final class Vectors {
         return next.charter();
     }
 
-    private Statement say(Statement statement, Key... signers) {
+    private StatementDocument say(StatementDocument statement, Key... signers) {
         items.add(new Item.OfStatement(sign(SigningInput.STATEMENT, statement.toBytes(), signers)).toBytes());
         return statement;
     }
@@ -302,7 +302,7 @@ final class Vectors {
         var followed = charter(1, n -> n.remove("op0"), founded, bob, carol);
         charter(2, n -> n.remove("op2"), founded, alice, bob);
         set("fork: a pin", Optional.of(new Pin(1, followed.hash())));
-        Statement listed = say(directive(founded, "a", 1, 1), alice, carol);
+        StatementDocument listed = say(directive(founded, "a", 1, 1), alice, carol);
         say(directive(founded, "b", 1, 1), alice, carol);
         charter(1, n -> n.remove("op2").standing(java.util.Set.of(World.hash(listed))), now(), alice, bob);
         set("since: what a removed operator said stands by a root", Optional.empty());
@@ -332,9 +332,9 @@ final class Vectors {
 
     private void ranks() {
         say(member(founded, 9, Stubs.certificate(1, machine)), alice);
-        say(member(founded, 1, Member.revoked(1)), bob);
+        say(member(founded, 1, MemberBody.revoked(1)), bob);
         set("rank: a revocation of its generation", Optional.empty());
-        say(member(founded, 9, Member.revoked(1)), alice);
+        say(member(founded, 9, MemberBody.revoked(1)), alice);
         say(member(founded, 1, Stubs.certificate(2, key("next"))), bob);
         set("rank: the next generation", Optional.empty());
         say(directive(founded, "a", 1, 1), alice, bob);

@@ -16,7 +16,7 @@ import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.state.Pin;
 import network.mycelium.identity.core.store.DocumentStore;
@@ -78,7 +78,7 @@ class VectorsTest {
         return switch (what) {
             case "genesis" -> Genesis.parse(bytes);
             case "charter" -> Charter.parse(bytes);
-            case "statement" -> Statement.parse(bytes);
+            case "statement" -> StatementDocument.parse(bytes);
             case "rotation" -> Rotation.parse(bytes);
             case "list" -> RootList.parse(bytes);
             case "signed" -> Signed.parse(bytes);

@@ -8,8 +8,8 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
@@ -70,30 +70,30 @@ public final class World {
         return next.charter();
     }
 
-    public Statement directive(String what, long sequence, int body) {
+    public StatementDocument directive(String what, long sequence, int body) {
         return Stubs.statement(genesis, tip(), new Register("directive", what), sequence, 0, new byte[] {(byte) body});
     }
 
-    public Outcome say(Statement statement, Key... signers) {
+    public Outcome say(StatementDocument statement, Key... signers) {
         return offer(Stubs.statement(statement, signers));
     }
 
-    public Statement member(Document<Charter> under, long sequence, Member member) {
+    public StatementDocument member(Document<Charter> under, long sequence, MemberBody member) {
         return Stubs.member(genesis, under, ID, sequence, member);
     }
 
-    public boolean holds(Statement statement) {
+    public boolean holds(StatementDocument statement) {
         return holds(store, statement);
     }
 
-    public static boolean holds(DocumentStore store, Statement statement) {
+    public static boolean holds(DocumentStore store, StatementDocument statement) {
         return store.holding()
                 .holds(statement.register())
                 .filter(held -> held.document().hash().equals(hash(statement)))
                 .isPresent();
     }
 
-    public static Hash hash(Statement statement) {
+    public static Hash hash(StatementDocument statement) {
         return Hash.sha256(statement.toBytes());
     }
 

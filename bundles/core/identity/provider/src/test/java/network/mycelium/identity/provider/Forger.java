@@ -13,7 +13,7 @@ import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -57,7 +57,7 @@ final class Forger {
     /// A statement under a charter of the signer's choice, with whatever sequence and date.
     byte[] statement(
             Register register, Charters.Charter under, long sequence, long said, byte[] body, Envelopes... by) {
-        byte[] document = Statement.of(
+        byte[] document = StatementDocument.of(
                         network, register, under.version(), Hash.parse(under.hash()), sequence, said, 0, body)
                 .toBytes();
         return signed(SigningInput.STATEMENT, document, by);

@@ -15,7 +15,7 @@ import network.mycelium.identity.Charters.Change;
 import network.mycelium.identity.Charters.Keep;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.wire.Fields;
 import network.mycelium.identity.core.wire.Key;
@@ -237,7 +237,7 @@ class HostileInsiderTest extends TestNodes {
                         charter(),
                         Fields.MAX_UINT32,
                         1,
-                        Member.revoked(1).toBytes(),
+                        MemberBody.revoked(1).toBytes(),
                         key));
         await().until(() -> founder.charters.proposals().size() == 2);
         assertThat(charter().operators()).hasSize(2);
@@ -263,7 +263,7 @@ class HostileInsiderTest extends TestNodes {
                         charter(),
                         2,
                         1,
-                        Member.revoked(1).toBytes(),
+                        MemberBody.revoked(1).toBytes(),
                         own));
         heard(keyOf(founder), "after");
         assertThat(founder.statements.of("directive")).hasSize(1);

@@ -12,7 +12,7 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
 import network.mycelium.identity.core.verify.Sender;
@@ -53,7 +53,7 @@ class StatementSpreadTest {
     }
 
     private byte[] directive(int sequence) {
-        byte[] document = Statement.of(
+        byte[] document = StatementDocument.of(
                         genesis.hash(),
                         WEATHER,
                         0,

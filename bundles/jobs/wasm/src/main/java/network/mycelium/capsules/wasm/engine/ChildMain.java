@@ -97,15 +97,15 @@ public final class ChildMain {
 
     private void worker(Path archive) throws IOException {
         var module = new CompiledModule(archive);
-        BlockingQueue<Execution> executions = new LinkedBlockingQueue<>();
+        BlockingQueue<ModuleRun> executions = new LinkedBlockingQueue<>();
         confine();
         start(() -> serve(executions));
         while (true) {
-            executions.add(new Execution(module, in));
+            executions.add(new ModuleRun(module, in));
         }
     }
 
-    private void serve(BlockingQueue<Execution> executions) throws IOException, InterruptedException {
+    private void serve(BlockingQueue<ModuleRun> executions) throws IOException, InterruptedException {
         try {
             while (true) {
                 if (executions.take().run(out) > LARGE_RUN_BYTES) {

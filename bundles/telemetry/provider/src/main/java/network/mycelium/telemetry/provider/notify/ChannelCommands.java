@@ -41,7 +41,7 @@ public final class ChannelCommands implements CommandGroup {
             "webhook alertmanager mail type smtp from tls user secret severity after repeat quiet zone quiet-except"
                     .split(" "));
 
-    private final Dispatcher dispatcher;
+    private final ChannelQueues dispatcher;
     private final StatusProtocol protocol;
     private final Members members;
 
@@ -50,7 +50,7 @@ public final class ChannelCommands implements CommandGroup {
         this(notifier.dispatcher, notifier.protocol, members);
     }
 
-    ChannelCommands(Dispatcher dispatcher, StatusProtocol protocol, Members members) {
+    ChannelCommands(ChannelQueues dispatcher, StatusProtocol protocol, Members members) {
         this.dispatcher = dispatcher;
         this.protocol = protocol;
         this.members = members;

@@ -15,7 +15,7 @@ final class ChannelHealth {
 
     private ChannelHealth() {}
 
-    static Finding look(Dispatcher dispatcher, Instant now) {
+    static Finding look(ChannelQueues dispatcher, Instant now) {
         List<Problem> problems = new ArrayList<>();
         int queued = 0;
         for (ChannelStatus status : dispatcher.statuses()) {

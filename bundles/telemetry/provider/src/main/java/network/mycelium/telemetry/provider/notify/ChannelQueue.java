@@ -24,7 +24,7 @@ import network.mycelium.telemetry.core.wire.DeliveryRecord;
 import network.mycelium.telemetry.provider.notify.DeliveryAttempt.Result;
 
 /// One channel's undelivered notifications, at most one for each group, and the schedule of its attempts. The
-/// [Dispatcher] locks it.
+/// [ChannelQueues] locks it.
 final class ChannelQueue {
     static final int MAX_GROUPS = 1000;
     static final int MAX_BYTES = 8 << 20;

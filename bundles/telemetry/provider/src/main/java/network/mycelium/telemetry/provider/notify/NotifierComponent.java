@@ -24,12 +24,12 @@ import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.component.annotations.ReferenceCardinality;
 import org.osgi.service.component.annotations.ReferencePolicy;
 
-/// Runs the [Dispatcher], with or without a network.
+/// Runs the [ChannelQueues], with or without a network.
 @Component(
         immediate = true,
         service = {Notifier.class, NotifierComponent.class, MetricSource.class, HealthCheck.class})
 public final class NotifierComponent implements Notifier, MetricSource, HealthCheck {
-    final Dispatcher dispatcher;
+    final ChannelQueues dispatcher;
     final StatusProtocol protocol;
 
     private final ChannelTypes types;
@@ -43,7 +43,7 @@ public final class NotifierComponent implements Notifier, MetricSource, HealthCh
             @Reference ComponentManager components,
             @Reference Stores stores) {
         types = new ChannelTypes(components);
-        dispatcher = new Dispatcher(types, stores, InstantSource.system(), System::nanoTime, loop::wake);
+        dispatcher = new ChannelQueues(types, stores, InstantSource.system(), System::nanoTime, loop::wake);
         protocol = new StatusProtocol(host);
         serving = protocol.serve(dispatcher::statuses, identity);
     }

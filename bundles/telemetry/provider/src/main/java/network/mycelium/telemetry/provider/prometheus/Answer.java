@@ -30,7 +30,7 @@ record Answer(Object data, List<String> warnings) {
         out.write('}');
     }
 
-    static String error(Refusal refusal) {
+    static String error(RequestRefusal refusal) {
         return "{\"status\":\"error\",\"errorType\":\"%s\",\"error\":%s}"
                 .formatted(refusal.type(), Json.write(refusal.getMessage()));
     }

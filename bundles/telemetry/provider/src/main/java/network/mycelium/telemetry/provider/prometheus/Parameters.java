@@ -38,7 +38,7 @@ final class Parameters {
         try {
             return URLDecoder.decode(text, UTF_8);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(400, "A parameter has an invalid escape. Write a percent sign as %25.", e);
+            throw new RequestRefusal(400, "A parameter has an invalid escape. Write a percent sign as %25.", e);
         }
     }
 
@@ -51,8 +51,8 @@ final class Parameters {
         return all(name).stream().findFirst();
     }
 
-    static Supplier<Refusal> missing(String name) {
-        return () -> new Refusal(400, "The parameter " + name + " is missing.");
+    static Supplier<RequestRefusal> missing(String name) {
+        return () -> new RequestRefusal(400, "The parameter " + name + " is missing.");
     }
 
     /// Milliseconds since 1970, from seconds or RFC 3339.
@@ -65,7 +65,8 @@ final class Parameters {
                 OffsetDateTime time = OffsetDateTime.parse(text);
                 return millis((double) time.toEpochSecond()) + time.getNano() / 1_000_000;
             } catch (DateTimeParseException e) {
-                throw new Refusal(400, invalid(name, "seconds since 1970, or a time like 2026-01-31T12:00:00Z"), e);
+                throw new RequestRefusal(
+                        400, invalid(name, "seconds since 1970, or a time like 2026-01-31T12:00:00Z"), e);
             }
         });
     }
@@ -79,7 +80,7 @@ final class Parameters {
         try {
             return text(name).map(PromQl::duration);
         } catch (QueryException e) {
-            throw new Refusal(400, invalid(name, "seconds, or a duration like 1m30s"), e);
+            throw new RequestRefusal(400, invalid(name, "seconds, or a duration like 1m30s"), e);
         }
     }
 
@@ -87,7 +88,7 @@ final class Parameters {
     int limit() {
         String text = text("limit").orElse("0");
         if (!text.matches("\\d{1,18}")) {
-            throw new Refusal(400, invalid("limit", "a count, or 0 for no limit"));
+            throw new RequestRefusal(400, invalid("limit", "a count, or 0 for no limit"));
         }
         long limit = Long.parseLong(text);
         return limit == 0 ? Integer.MAX_VALUE : Math.clamp(limit, 1, Integer.MAX_VALUE);

@@ -93,7 +93,7 @@ public final class PrometheusServlet extends HttpServlet {
             List<String> methods = writing ? List.of("POST") : List.of("GET", "HEAD", "POST");
             if (!methods.contains(request.getMethod())) {
                 response.setHeader("Allow", String.join(", ", methods));
-                throw new Refusal(405, "This route takes " + String.join(", ", methods) + ".");
+                throw new RequestRefusal(405, "This route takes " + String.join(", ", methods) + ".");
             }
             if (writing) {
                 write(request);
@@ -101,7 +101,7 @@ public final class PrometheusServlet extends HttpServlet {
             } else {
                 query(route, parameters(request), response);
             }
-        } catch (Refusal refusal) {
+        } catch (RequestRefusal refusal) {
             if (refusal.status != 400 && refusal.status != 422) {
                 // The body may be unread.
                 response.setHeader("Connection", "close");
@@ -124,7 +124,7 @@ public final class PrometheusServlet extends HttpServlet {
         String form = request.getMethod().equals("POST") ? new String(body(request, MAX_FORM), UTF_8) : "";
         String type = Objects.requireNonNullElse(request.getContentType(), "").toLowerCase(Locale.ROOT);
         if (!form.isEmpty() && !type.startsWith("application/x-www-form-urlencoded")) {
-            throw new Refusal(415, "Send the parameters as application/x-www-form-urlencoded.");
+            throw new RequestRefusal(415, "Send the parameters as application/x-www-form-urlencoded.");
         }
         return new Parameters(form + "&" + Objects.requireNonNullElse(request.getQueryString(), ""));
     }
@@ -136,7 +136,7 @@ public final class PrometheusServlet extends HttpServlet {
                 return body;
             }
         }
-        throw new Refusal(413, "The body exceeds the limit of %s KiB.".formatted(limit >> 10));
+        throw new RequestRefusal(413, "The body exceeds the limit of %s KiB.".formatted(limit >> 10));
     }
 
     private void query(String route, Parameters parameters, HttpServletResponse response)
@@ -167,7 +167,7 @@ public final class PrometheusServlet extends HttpServlet {
             return task.get(millis, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             String message = "The query exceeds the request's timeout of %s s.".formatted(PromQl.number(millis / 1e3));
-            throw Refusal.of(new QueryException(Kind.TIMEOUT, message, e));
+            throw RequestRefusal.of(new QueryException(Kind.TIMEOUT, message, e));
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
         }

@@ -65,9 +65,9 @@ final class QueryApi {
         try {
             data = data(route);
         } catch (QueryException e) {
-            throw Refusal.of(e);
+            throw RequestRefusal.of(e);
         } catch (IllegalStateException e) {
-            throw new Refusal(503, e.getMessage(), e);
+            throw new RequestRefusal(503, e.getMessage(), e);
         }
         parameters.unread().stream()
                 .limit(MAX_NAMED_PARAMETERS)
@@ -92,14 +92,14 @@ final class QueryApi {
     }
 
     private PrometheusAlerts alerts() {
-        return alerts.orElseThrow(() -> new Refusal(503, "The alerts are not available yet. Retry later."));
+        return alerts.orElseThrow(() -> new RequestRefusal(503, "The alerts are not available yet. Retry later."));
     }
 
     private Object rules() {
         try {
             return alerts().rules(parameters::all);
         } catch (IllegalArgumentException e) {
-            throw new Refusal(400, e.getMessage(), e);
+            throw new RequestRefusal(400, e.getMessage(), e);
         }
     }
 
@@ -132,7 +132,7 @@ final class QueryApi {
                 .duration("lookback_delta")
                 .filter(millis -> millis != 300_000)
                 .isPresent()) {
-            throw new Refusal(400, "The parameter lookback_delta can only be 5m. Use last_over_time instead.");
+            throw new RequestRefusal(400, "The parameter lookback_delta can only be 5m. Use last_over_time instead.");
         }
         return parameters.text("query").orElseThrow(Parameters.missing("query"));
     }
@@ -180,7 +180,7 @@ final class QueryApi {
     private Set<Labels> find(Optional<LabelMatcher> otherwise) {
         List<String> texts = parameters.all("match[]");
         if (texts.size() > MAX_SELECTORS) {
-            throw new Refusal(400, "The request exceeds the limit of " + MAX_SELECTORS + " parameters match[].");
+            throw new RequestRefusal(400, "The request exceeds the limit of " + MAX_SELECTORS + " parameters match[].");
         }
         List<List<LabelMatcher>> selectors = texts.isEmpty()
                 ? List.of(List.of(otherwise.orElseThrow(Parameters.missing("match[]"))))
@@ -188,7 +188,7 @@ final class QueryApi {
         long end = parameters.time("end").orElse(now + Duration.ofDays(1).toMillis());
         long start = parameters.time("start").orElse(Math.min(0, end));
         if (end < start && parameters.text("end").isPresent()) {
-            throw new Refusal(400, "The parameter end is before start.");
+            throw new RequestRefusal(400, "The parameter end is before start.");
         }
         Set<Labels> found = new TreeSet<>();
         for (List<LabelMatcher> matchers : selectors) {
@@ -203,7 +203,7 @@ final class QueryApi {
     private static String labelOf(String route) {
         Matcher label = LABEL_VALUES.matcher(route);
         if (!label.matches()) {
-            throw new Refusal(404, "There is no such route. Use query, query_range, series, labels or write.");
+            throw new RequestRefusal(404, "There is no such route. Use query, query_range, series, labels or write.");
         }
         String name = label.group(1);
         return !name.startsWith("U__")

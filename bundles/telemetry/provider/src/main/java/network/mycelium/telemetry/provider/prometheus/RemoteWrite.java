@@ -60,11 +60,11 @@ final class RemoteWrite {
     static void checkFormat(String type, String encoding) {
         if (type != null
                 && !type.matches("(?i)application/x-protobuf\\s*(;\\s*proto=\"?prometheus\\.WriteRequest\"?\\s*)?")) {
-            throw new Refusal(
+            throw new RequestRefusal(
                     415, "This node takes remote write 1.0: application/x-protobuf with prometheus.WriteRequest.");
         }
         if (encoding != null && !encoding.equalsIgnoreCase("snappy")) {
-            throw new Refusal(415, "This node takes only the content encoding snappy.");
+            throw new RequestRefusal(415, "This node takes only the content encoding snappy.");
         }
     }
 
@@ -87,12 +87,13 @@ final class RemoteWrite {
                 store.sync();
             }
         } catch (IOException e) {
-            throw new Refusal(400, "The body is not a valid WriteRequest of remote write 1.0: " + e.getMessage(), e);
+            throw new RequestRefusal(
+                    400, "The body is not a valid WriteRequest of remote write 1.0: " + e.getMessage(), e);
         } catch (IllegalStateException e) {
-            throw new Refusal(503, "The node cannot store samples now: " + e.getMessage(), e);
+            throw new RequestRefusal(503, "The node cannot store samples now: " + e.getMessage(), e);
         }
         if (refused > 0) {
-            throw new Refusal(400, "Samples stored: %s, refused: %s. %s".formatted(stored, refused, reason));
+            throw new RequestRefusal(400, "Samples stored: %s, refused: %s. %s".formatted(stored, refused, reason));
         }
     }
 
@@ -100,7 +101,7 @@ final class RemoteWrite {
         try {
             int size = SnappyDecompressor.getUncompressedLength(compressed, 0);
             if (size < 0 || size > MAX_DECOMPRESSED) {
-                throw new Refusal(
+                throw new RequestRefusal(
                         413,
                         "The body exceeds the limit of %s MiB after decompression. Lower max_samples_per_send."
                                 .formatted(MAX_DECOMPRESSED >> 20));
@@ -109,7 +110,7 @@ final class RemoteWrite {
             new SnappyDecompressor().decompress(compressed, 0, compressed.length, plain, 0, size);
             return plain;
         } catch (MalformedInputException | IllegalArgumentException e) {
-            throw new Refusal(400, "The body is not in Snappy's block format.", e);
+            throw new RequestRefusal(400, "The body is not in Snappy's block format.", e);
         }
     }
 
@@ -182,7 +183,7 @@ final class RemoteWrite {
         int outer = in.pushLimit(in.readRawVarint32());
         if (sampleCount == times.length) {
             if (sampleCount >= MAX_SERIES_SAMPLES) {
-                throw new Refusal(
+                throw new RequestRefusal(
                         413, "A series exceeds the limit of " + MAX_SERIES_SAMPLES + " samples in a request.");
             }
             times = Arrays.copyOf(times, 2 * sampleCount);

@@ -36,7 +36,8 @@ final class RequestSlots {
 
     Slot take() throws InterruptedException {
         if (!free.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-            throw new Refusal(503, "The node is at its limit of %s such requests at once. Try again.".formatted(count));
+            throw new RequestRefusal(
+                    503, "The node is at its limit of %s such requests at once. Try again.".formatted(count));
         }
         return new Slot();
     }

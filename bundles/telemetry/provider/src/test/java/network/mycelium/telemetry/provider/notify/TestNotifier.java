@@ -35,7 +35,7 @@ final class TestNotifier implements AutoCloseable {
     final ChannelTypes types = new ChannelTypes(components);
     final NetworkChannels channels = statements.channels();
 
-    Dispatcher dispatcher;
+    ChannelQueues dispatcher;
     volatile boolean diskFull;
 
     private final Path directory;
@@ -56,7 +56,7 @@ final class TestNotifier implements AutoCloseable {
                         "log", a -> log(real, (String) a.get(0), (Log.Options) a.get(1)),
                         "close", a -> real.close((String) a.get(0)),
                         "remove", a -> real.remove((String) a.get(0))));
-        dispatcher = new Dispatcher(types, disk, this::now, () -> elapsed.toNanos(), () -> {});
+        dispatcher = new ChannelQueues(types, disk, this::now, () -> elapsed.toNanos(), () -> {});
         dispatcher.use(Optional.of(channels));
     }
 

@@ -11,7 +11,7 @@ import network.mycelium.simulation.Disk.DamagedRecordException;
 import network.mycelium.simulation.Machine;
 import network.mycelium.simulation.history.Operation;
 import network.mycelium.simulation.history.Operation.Kind;
-import network.mycelium.spores.core.raft.Answer;
+import network.mycelium.spores.core.raft.ProposalResponse;
 import network.mycelium.spores.core.raft.Raft;
 import network.mycelium.spores.core.raft.log.DurableState;
 import network.mycelium.spores.core.raft.log.Entry;
@@ -169,11 +169,11 @@ final class SimulatedNode implements Raft.Output {
             if (operation.kind() == Kind.READ) {
                 long read = ++lastRead;
                 reads.put(read, new Pending(0, operation, answer));
-                if (raft.read(read, now()) instanceof Answer.Refused) {
+                if (raft.read(read, now()) instanceof ProposalResponse.Refused) {
                     reads.remove(read);
                     answer.accept(Optional.empty());
                 }
-            } else if (raft.propose(command) instanceof Answer.Accepted accepted) {
+            } else if (raft.propose(command) instanceof ProposalResponse.Accepted accepted) {
                 writes.put(accepted.index(), new Pending(accepted.term(), operation, answer));
             } else {
                 answer.accept(Optional.empty());

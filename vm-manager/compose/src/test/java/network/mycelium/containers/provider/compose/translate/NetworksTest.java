@@ -3,7 +3,7 @@ package network.mycelium.containers.provider.compose.translate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import network.mycelium.containers.core.Access;
+import network.mycelium.containers.core.AccessRules;
 import network.mycelium.containers.provider.compose.TestProject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Who may connect to the service `web`, by the chapter "Networks" of the Compose specification.
 class NetworksTest {
-    private static Access access(String web, String db, String networks) {
+    private static AccessRules access(String web, String db, String networks) {
         return new TestProject("services: {web: {image: a, %s}, db: {image: a, %s}}\nnetworks: {%s}"
                         .formatted(web, db, networks))
                 .document("web")
@@ -26,7 +26,7 @@ class NetworksTest {
             networks: [a] | networks: [b]
             """)
     void a_service_without_a_network_in_common_may_not_connect(String web, String db) {
-        Access access = access(web, db, "a: , b: ");
+        AccessRules access = access(web, db, "a: , b: ");
 
         assertThat(access.services()).containsExactly("web.shop");
         assertThat(access.namespaces()).isEmpty();
@@ -49,7 +49,7 @@ class NetworksTest {
             ``            | default: {external: true, name: proxy}
             """)
     void a_named_or_external_network_admits_all_projects(String web, String networks) {
-        Access access = access(web, "", networks);
+        AccessRules access = access(web, "", networks);
 
         assertThat(access.services()).isEmpty();
         assertThat(access.namespaces()).isEmpty();

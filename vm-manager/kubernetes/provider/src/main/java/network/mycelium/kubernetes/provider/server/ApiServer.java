@@ -117,7 +117,7 @@ public final class ApiServer implements HttpsServers.Handler {
                             bodies.read(request.mediaType(), request.body(), FieldValidation.IGNORE, request::warn)));
             return;
         }
-        Route route = Route.parse(path);
+        ResourcePath route = ResourcePath.parse(path);
         String verb = verb(request, route);
         Authorization.require(grant, verb, route);
         serve(request, verb, route);
@@ -157,7 +157,7 @@ public final class ApiServer implements HttpsServers.Handler {
         return request.status() != 0;
     }
 
-    private static String verb(ApiRequest request, Route route) {
+    private static String verb(ApiRequest request, ResourcePath route) {
         String method = request.exchange().method();
         boolean collection = route.name().isEmpty();
         boolean allNamespaces = route.kind().isNamespaced() && route.namespace().isEmpty();
@@ -187,7 +187,7 @@ public final class ApiServer implements HttpsServers.Handler {
         return verb;
     }
 
-    private void serve(ApiRequest request, String verb, Route route) throws IOException {
+    private void serve(ApiRequest request, String verb, ResourcePath route) throws IOException {
         var reads = new ReadRequests(backend.store(), clock);
         if (route.isStream()) {
             backend.streams().serve(route.subresource(), reads.require(request, route), request.exchange());
@@ -201,7 +201,7 @@ public final class ApiServer implements HttpsServers.Handler {
         }
     }
 
-    private void watch(ReadRequests reads, ApiRequest request, Route route) throws IOException {
+    private void watch(ReadRequests reads, ApiRequest request, ResourcePath route) throws IOException {
         acquire(watches, 0, "watches");
         try {
             new WatchStream(reads, request, route).serve();
@@ -210,7 +210,7 @@ public final class ApiServer implements HttpsServers.Handler {
         }
     }
 
-    private void write(WriteRequests handler, ApiRequest request, String verb, Route route) throws IOException {
+    private void write(WriteRequests handler, ApiRequest request, String verb, ResourcePath route) throws IOException {
         acquire(writes, WRITE_WAIT_SECONDS, "writes");
         try {
             switch (verb) {

@@ -17,7 +17,7 @@ final class Authorization {
 
     /// @param verb as Kubernetes names it, such as `list` or `patch`
     /// @return why the token may not; empty if it may
-    static Optional<String> refusal(TokenGrant grant, String verb, Route route) {
+    static Optional<String> refusal(TokenGrant grant, String verb, ResourcePath route) {
         boolean reads = READING.contains(verb);
         if (!grant.namespaces().isEmpty() && !isWithin(grant.namespaces(), reads, route)) {
             return Optional.of(
@@ -38,7 +38,7 @@ final class Authorization {
                 : Optional.of("this requires an operator token, which `mycelium kubeconfig` creates");
     }
 
-    private static boolean isWithin(List<String> namespaces, boolean reads, Route route) {
+    private static boolean isWithin(List<String> namespaces, boolean reads, ResourcePath route) {
         return switch (route.kind()) {
             case NAMESPACE -> reads && namespaces.contains(route.name());
             case STORAGE_CLASS -> reads;
@@ -48,7 +48,7 @@ final class Authorization {
     }
 
     /// @throws StatusException Forbidden
-    static void require(TokenGrant grant, String verb, Route route) {
+    static void require(TokenGrant grant, String verb, ResourcePath route) {
         refusal(grant, verb, route).ifPresent(why -> {
             throw StatusException.forbidden(
                     route.key(),
@@ -81,7 +81,7 @@ final class Authorization {
             refusal = kinds.isEmpty()
                     ? Optional.of("the server does not have this resource")
                     : kinds.stream()
-                            .map(kind -> new Route(
+                            .map(kind -> new ResourcePath(
                                     kind,
                                     kind.isNamespaced() ? asked.text("namespace") : "",
                                     asked.text("name"),

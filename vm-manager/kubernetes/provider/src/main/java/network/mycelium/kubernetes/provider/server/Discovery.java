@@ -73,7 +73,7 @@ final class Discovery {
                     verbs,
                     kind.shortNames(),
                     kind.isInAll()));
-            for (String subresource : Route.subresources(kind)) {
+            for (String subresource : ResourcePath.subresources(kind)) {
                 String type = switch (subresource) {
                     case "scale" -> "Scale";
                     case "attach" -> "PodAttachOptions";

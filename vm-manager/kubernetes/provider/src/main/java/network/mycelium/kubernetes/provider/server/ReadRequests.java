@@ -23,7 +23,7 @@ record ReadRequests(CachedStore store, InstantSource clock) {
     private static final int CHUNK_CHARACTERS = 32 << 10;
     private static final Duration CATCH_UP = Duration.ofSeconds(3);
 
-    void get(ApiRequest request, Route route) throws IOException {
+    void get(ApiRequest request, ResourcePath route) throws IOException {
         Presentation presentation = Presentation.of(request);
         JsonObject object = require(request, route);
         request.send(
@@ -33,7 +33,7 @@ record ReadRequests(CachedStore store, InstantSource clock) {
                         : presentation.single(route.kind(), object, clock.instant()));
     }
 
-    JsonObject require(ApiRequest request, Route route) {
+    JsonObject require(ApiRequest request, ResourcePath route) {
         refresh(request, route.kind());
         return store.get(route.key()).orElseThrow(() -> StatusException.notFound(route.key()));
     }
@@ -75,7 +75,7 @@ record ReadRequests(CachedStore store, InstantSource clock) {
     }
 
     /// For a route with a name, it selects that object.
-    static Selection selection(ApiRequest request, Route route) {
+    static Selection selection(ApiRequest request, ResourcePath route) {
         List<FieldSelector.Term> terms =
                 new ArrayList<>(FieldSelector.parse(route.kind(), request.parameter("fieldSelector"))
                         .terms());
@@ -89,7 +89,7 @@ record ReadRequests(CachedStore store, InstantSource clock) {
                 new FieldSelector(terms));
     }
 
-    void list(ApiRequest request, Route route) throws IOException {
+    void list(ApiRequest request, ResourcePath route) throws IOException {
         Presentation presentation = Presentation.of(request);
         Selection selection = selection(request, route);
         refresh(request, route.kind());

@@ -34,7 +34,7 @@ final class WatchStream {
 
     private long revision;
 
-    WatchStream(ReadRequests reads, ApiRequest request, Route route) {
+    WatchStream(ReadRequests reads, ApiRequest request, ResourcePath route) {
         this.reads = reads;
         this.cache = reads.store().cache();
         this.request = request;

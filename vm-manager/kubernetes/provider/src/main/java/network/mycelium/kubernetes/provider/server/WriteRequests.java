@@ -25,7 +25,7 @@ import network.mycelium.kubernetes.core.schema.PatchType;
 record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, WriteAudit audit) {
     private static final int MAX_MANAGER = 128;
 
-    void create(ApiRequest request, Route route) throws IOException {
+    void create(ApiRequest request, ResourcePath route) throws IOException {
         WriteOptions options = options(request, "CreateOptions");
         JsonObject body = body(request, options);
         var key = new ObjectKey(route.kind(), route.namespace(), Metadata.name(body));
@@ -40,7 +40,7 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, Write
                         () -> api.create(route.kind(), route.namespace(), body, options)));
     }
 
-    void update(ApiRequest request, Route route) throws IOException {
+    void update(ApiRequest request, ResourcePath route) throws IOException {
         WriteOptions options = options(request, "UpdateOptions");
         JsonObject body = body(request, options);
         request.send(
@@ -53,7 +53,7 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, Write
                         () -> api.update(route.key(), route.subresource(), body, options)));
     }
 
-    void patch(ApiRequest request, Route route) throws IOException {
+    void patch(ApiRequest request, ResourcePath route) throws IOException {
         PatchType type = Arrays.stream(PatchType.values())
                 .filter(candidate -> candidate.mediaType().equals(request.mediaType()))
                 .findFirst()
@@ -88,7 +88,7 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, Write
         request.send(applied.created() ? 201 : 200, applied.object());
     }
 
-    void delete(ApiRequest request, Route route) throws IOException {
+    void delete(ApiRequest request, ResourcePath route) throws IOException {
         ObjectApi.Deleted deleted = delete(request, route.key(), deleteOptions(request));
         // Kubernetes returns the last state of these kinds, and a status for the others.
         boolean returnsObject = !deleted.gone()
@@ -113,7 +113,7 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, Write
                                                 .with("uid", Metadata.uid(deleted.object()))));
     }
 
-    void deleteCollection(ApiRequest request, Route route) throws IOException {
+    void deleteCollection(ApiRequest request, ResourcePath route) throws IOException {
         Presentation presentation = Presentation.of(request);
         Selection selection = ReadRequests.selection(request, route);
         DeleteOptions options = deleteOptions(request);
@@ -141,7 +141,8 @@ record WriteRequests(ObjectApi api, ReadRequests reads, BodyReader bodies, Write
         return audited(request, "delete", key, "", options.dryRun(), () -> api.delete(key, options));
     }
 
-    private <T> T audited(ApiRequest request, String verb, Route route, WriteOptions options, Supplier<T> write) {
+    private <T> T audited(
+            ApiRequest request, String verb, ResourcePath route, WriteOptions options, Supplier<T> write) {
         return audited(request, verb, route.key(), route.subresource(), options.dryRun(), write);
     }
 

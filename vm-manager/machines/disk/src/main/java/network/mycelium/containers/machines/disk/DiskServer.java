@@ -82,7 +82,7 @@ public final class DiskServer implements AutoCloseable {
 
     private void serve(SocketChannel client) {
         try {
-            new Requests(client, disk, threads).run();
+            new NbdSession(client, disk, threads).run();
         } finally {
             clients.remove(client);
         }

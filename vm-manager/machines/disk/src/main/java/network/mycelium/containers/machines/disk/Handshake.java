@@ -123,7 +123,7 @@ record Handshake(Wire wire, long bytes) {
                         .putShort(INFO_BLOCK_SIZE)
                         .putInt(1)
                         .putInt(BlockMap.BLOCK)
-                        .putInt(Requests.MOST)
+                        .putInt(NbdSession.MOST)
                         .flip());
         reply(option, ACKNOWLEDGED, ByteBuffer.allocate(0));
         return true;

@@ -11,7 +11,7 @@ import java.util.Optional;
 import network.mycelium.component.InstanceHealth.Health;
 import network.mycelium.component.InstanceHealth.State;
 import network.mycelium.component.fence.Fencing;
-import network.mycelium.containers.machines.qemu.Machine;
+import network.mycelium.containers.machines.qemu.VirtualMachine;
 import network.mycelium.containers.machines.qemu.spec.Description;
 import network.mycelium.containers.machines.qemu.spec.MachineSpec;
 import network.mycelium.containers.provider.UnfitException;
@@ -49,13 +49,13 @@ public final class Endophyte implements Replication.Owner {
     /// Whether it is to run here no more.
     private volatile boolean leaving;
     /// Null while it does not run here.
-    private volatile Machine machine;
+    private volatile VirtualMachine machine;
     /// Called once the last copy is gone; null while it is to have any.
     private volatile Runnable uncopied;
     private volatile WantedVm wanted;
 
     /// Guarded by this, as all below: null while there is none here.
-    private Copy copy;
+    private StandbyVm copy;
     private MachineSpec spec;
     private boolean prepared;
     private final StartGate gate;
@@ -109,7 +109,7 @@ public final class Endophyte implements Replication.Owner {
     /// @return empty while this node stands by
     /// @throws UnfitException if it cannot run here
     /// @throws IOException in one line for people
-    public Optional<Machine> run(MachineSpec as, WantedVm how)
+    public Optional<VirtualMachine> run(MachineSpec as, WantedVm how)
             throws IOException, UnfitException, InterruptedException {
         if (!isToStart(as, how) || !mayStart(how)) {
             return Optional.ofNullable(machine);
@@ -125,7 +125,7 @@ public final class Endophyte implements Replication.Owner {
     }
 
     /// Takes over the VM that an earlier process or bundle left running, once its fencing lease is free.
-    public Machine adopt(MachineSpec as, WantedVm how) throws IOException, UnfitException, InterruptedException {
+    public VirtualMachine adopt(MachineSpec as, WantedVm how) throws IOException, UnfitException, InterruptedException {
         if (!elsewhere.places().standbys().isEmpty()) {
             throw new IOException("its standby may have taken over");
         }
@@ -209,7 +209,7 @@ public final class Endophyte implements Replication.Owner {
             throw new IOException(name + " is being changed");
         }
         gate.admitStandby(engine.incompatibility(running));
-        copy = new Copy(this, right, engine.standby(spec, description, wanted));
+        copy = new StandbyVm(this, right, engine.standby(spec, description, wanted));
         return copy;
     }
 
@@ -233,12 +233,12 @@ public final class Endophyte implements Replication.Owner {
         return !closed && !leaving;
     }
 
-    synchronized void wentOn(Machine here) {
+    synchronized void wentOn(VirtualMachine here) {
         machine = here;
         copy = null;
     }
 
-    synchronized void lost(Copy one) {
+    synchronized void lost(StandbyVm one) {
         if (copy == one) {
             copy = null;
             gate.reset();
@@ -284,7 +284,7 @@ public final class Endophyte implements Replication.Owner {
             return;
         }
         flushCopy();
-        Machine runs = machine;
+        VirtualMachine runs = machine;
         if (runs != null && !isEnding() && right.blocksRestart(runs.container())) {
             end("its fencing lease expired");
         }
@@ -302,7 +302,7 @@ public final class Endophyte implements Replication.Owner {
         }
     }
 
-    private void lookAlone(Machine runs) throws IOException {
+    private void lookAlone(VirtualMachine runs) throws IOException {
         if (runs.hangs()) {
             end("its QEMU does not respond");
         } else if (elsewhere.places().isOwnedElsewhere()) {
@@ -350,7 +350,7 @@ public final class Endophyte implements Replication.Owner {
 
     private void end(String why) {
         LOG.log(Level.INFO, "{0} stops on this node: {1}", name, why);
-        Machine here = machine;
+        VirtualMachine here = machine;
         synchronized (this) {
             gate.pause(MOVED);
         }
@@ -358,7 +358,7 @@ public final class Endophyte implements Replication.Owner {
     }
 
     /// @param here null if it has crashed, and is removed already
-    private void end(Machine here) {
+    private void end(VirtualMachine here) {
         try {
             if (here != null) {
                 here.container().stop();
@@ -376,7 +376,7 @@ public final class Endophyte implements Replication.Owner {
     void close(boolean isReload) throws IOException {
         closed = true;
         tasks.close();
-        Machine left = machine;
+        VirtualMachine left = machine;
         if (left != null) {
             // It failed over to this node at the last moment.
             left.remove();

@@ -15,9 +15,9 @@ import network.mycelium.containers.images.Unpacked;
 import network.mycelium.containers.machines.link.Lease;
 import network.mycelium.containers.machines.qemu.Devices;
 import network.mycelium.containers.machines.qemu.Host;
-import network.mycelium.containers.machines.qemu.Machine;
 import network.mycelium.containers.machines.qemu.Machines;
 import network.mycelium.containers.machines.qemu.Snapshot;
+import network.mycelium.containers.machines.qemu.VirtualMachine;
 import network.mycelium.containers.machines.qemu.program.Qemu;
 import network.mycelium.containers.machines.qemu.spec.Boot;
 import network.mycelium.containers.machines.qemu.spec.Description;
@@ -136,7 +136,8 @@ public final class MachineEngine implements Host {
     ///
     /// @throws UnfitException if another node should run it
     /// @throws IOException in one line for people
-    public Machine start(MachineSpec spec, WantedVm how) throws IOException, UnfitException, InterruptedException {
+    public VirtualMachine start(MachineSpec spec, WantedVm how)
+            throws IOException, UnfitException, InterruptedException {
         Machines qemu = machines();
         if (!how.replicated().isEmpty()) {
             return launch(new Launch(how, Optional.empty()), () -> qemu.start(spec));
@@ -148,7 +149,7 @@ public final class MachineEngine implements Host {
             if (isOrdered) {
                 finish(spec, next);
             } else {
-                Optional<Machine> restored = restored(spec, how, next);
+                Optional<VirtualMachine> restored = restored(spec, how, next);
                 if (restored.isPresent()) {
                     return restored.get();
                 }
@@ -181,12 +182,13 @@ public final class MachineEngine implements Host {
         }
     }
 
-    private Optional<Machine> restored(MachineSpec spec, WantedVm how, Restoration next) throws InterruptedException {
+    private Optional<VirtualMachine> restored(MachineSpec spec, WantedVm how, Restoration next)
+            throws InterruptedException {
         try {
             next.check();
             MachineSnapshots.checkFits(next.snapshot(), spec);
             Machines qemu = machines();
-            Machine machine = launch(how, next.disk(), () -> qemu.restore(next.snapshot()));
+            VirtualMachine machine = launch(how, next.disk(), () -> qemu.restore(next.snapshot()));
             finish(spec, next);
             next.done().complete(null);
             return Optional.of(machine);
@@ -217,7 +219,7 @@ public final class MachineEngine implements Host {
     }
 
     /// A machine that runs here now.
-    public synchronized Optional<Machine> running(String name) {
+    public synchronized Optional<VirtualMachine> running(String name) {
         return Optional.ofNullable(machines)
                 .flatMap(all -> all.find(name))
                 .filter(there -> there.container().state() == Container.State.RUNNING);
@@ -227,7 +229,7 @@ public final class MachineEngine implements Host {
     ///
     /// @throws IOException in one line for people
     public Snapshot snapshot(String machine, String name) throws IOException {
-        Machine runs = running(machine).orElseThrow(() -> new IOException("it does not run on this node now"));
+        VirtualMachine runs = running(machine).orElseThrow(() -> new IOException("it does not run on this node now"));
         long written = runs.disk().changed().stream()
                 .mapToLong(GuestDisk.Range::length)
                 .sum();
@@ -254,7 +256,7 @@ public final class MachineEngine implements Host {
     }
 
     /// Suspends a VM. Its next start on this node resumes it, if that comes soon. The caller must still remove the VM.
-    public void suspend(Machine machine) throws IOException {
+    public void suspend(VirtualMachine machine) throws IOException {
         MachineSpec spec = machine.spec();
         StoredDisk disk = disks.primary(spec.name());
         FileTrees.delete(suspended(spec));
@@ -262,7 +264,7 @@ public final class MachineEngine implements Host {
     }
 
     /// Lets a VM run on without its disk and network, until the next version of this bundle adopts it.
-    public void detach(Machine machine) throws IOException {
+    public void detach(VirtualMachine machine) throws IOException {
         engine.leaveContainers();
         machine.leave();
     }
@@ -325,7 +327,7 @@ public final class MachineEngine implements Host {
     }
 
     /// Takes over one that ran before this process began; it notices nothing but a pause of its disk.
-    public Machine adopt(String name, WantedVm how) throws IOException, UnfitException, InterruptedException {
+    public VirtualMachine adopt(String name, WantedVm how) throws IOException, UnfitException, InterruptedException {
         Machines qemu = machines();
         disks.ownership().await(how.claim());
         return launch(how, disks.primary(name), () -> qemu.adopt(name));

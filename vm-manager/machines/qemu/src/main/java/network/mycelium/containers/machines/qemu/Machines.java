@@ -54,7 +54,7 @@ public final class Machines implements GuestHost {
     private final Path folder;
     private final Qemu qemu;
     private final Host host;
-    private final Map<String, Machine> machines = new ConcurrentHashMap<>();
+    private final Map<String, VirtualMachine> machines = new ConcurrentHashMap<>();
     private final List<Consumer<MachineEvent>> listeners = new CopyOnWriteArrayList<>();
 
     /// @param runtime in whose containers they run
@@ -75,9 +75,9 @@ public final class Machines implements GuestHost {
     /// Returns when it has begun to start.
     ///
     /// @throws IOException in one line for people, if it cannot be had here
-    public Machine start(MachineSpec spec) throws IOException {
+    public VirtualMachine start(MachineSpec spec) throws IOException {
         QemuProcess qemuProcess = build(Description.of(spec, qemu), false);
-        Machine machine = run(qemuProcess);
+        VirtualMachine machine = run(qemuProcess);
         boolean done = false;
         try {
             qemuProcess.devices.runs();
@@ -90,9 +90,10 @@ public final class Machines implements GuestHost {
         }
     }
 
-    /// Resumes a VM from a [Machine#snapshot], as if no time had passed. Its [Host] supplies the disk, which must
+    /// Resumes a VM from a [VirtualMachine#snapshot], as if no time had passed. Its [Host] supplies the disk, which
+    /// must
     /// be that of the snapshot.
-    public Machine restore(Snapshot snapshot) throws IOException {
+    public VirtualMachine restore(Snapshot snapshot) throws IOException {
         return snapshot.restore(this);
     }
 
@@ -107,7 +108,7 @@ public final class Machines implements GuestHost {
     }
 
     /// One that runs, or is about to start again.
-    public Optional<Machine> find(String name) {
+    public Optional<VirtualMachine> find(String name) {
         return Optional.ofNullable(machines.get(name));
     }
 
@@ -129,7 +130,7 @@ public final class Machines implements GuestHost {
     }
 
     /// Takes over a machine that runs since before this process.
-    public Machine adopt(String name) throws IOException {
+    public VirtualMachine adopt(String name) throws IOException {
         for (Container container : runtime.found()) {
             String label = container.labels().get(LABEL);
             if (label != null && container.id().equals(name)) {
@@ -139,14 +140,14 @@ public final class Machines implements GuestHost {
         throw new IOException(name + " no longer runs");
     }
 
-    private Machine adopt(Container container, Description description) throws IOException {
+    private VirtualMachine adopt(Container container, Description description) throws IOException {
         MachineSpec spec = description.spec();
         var sockets = new Sockets(folder.resolve(spec.name()));
         if (Files.exists(sockets.waiting())) {
             throw new IOException("it waits for an incoming migration that was abandoned");
         }
         Devices devices = host.devices(description, host.boot(spec), sockets);
-        Machine machine = run(new QemuProcess(description, sockets, container, devices, events(spec.name())));
+        VirtualMachine machine = run(new QemuProcess(description, sockets, container, devices, events(spec.name())));
         boolean done = false;
         try {
             machine.wake();
@@ -160,8 +161,8 @@ public final class Machines implements GuestHost {
         }
     }
 
-    private Machine run(QemuProcess qemuProcess) {
-        var machine = new Machine(
+    private VirtualMachine run(QemuProcess qemuProcess) {
+        var machine = new VirtualMachine(
                 qemuProcess,
                 host.deployment(qemuProcess.description.spec()),
                 () -> machines.remove(qemuProcess.name()));
@@ -266,7 +267,7 @@ public final class Machines implements GuestHost {
 
     private void tryAgain(String name) {
         LockSupport.parkNanos(RETRY.toNanos());
-        Machine machine = machines.get(name);
+        VirtualMachine machine = machines.get(name);
         try {
             if (machine != null
                     && "io-error"
@@ -281,7 +282,7 @@ public final class Machines implements GuestHost {
     }
 
     private void hear(Event event) {
-        Machine machine = machines.get(event.container());
+        VirtualMachine machine = machines.get(event.container());
         if (machine == null) {
             return;
         }
@@ -294,7 +295,7 @@ public final class Machines implements GuestHost {
         }
     }
 
-    private static void listenAgain(Machine machine) {
+    private static void listenAgain(VirtualMachine machine) {
         try {
             machine.qemuProcess().monitor();
         } catch (IOException e) {

@@ -51,7 +51,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
     /// the memory and for its devices.
     ///
     /// @param goesOn if false, the VM stays paused and its disk is not copied
-    static Snapshot take(Machine machine, Path folder, boolean goesOn) throws IOException {
+    static Snapshot take(VirtualMachine machine, Path folder, boolean goesOn) throws IOException {
         machine.qemuProcess().description.requireResumable();
         if (Files.exists(folder)) {
             throw new IOException("The path " + folder + " already exists");
@@ -92,7 +92,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
         }
     }
 
-    private static Still still(Machine machine, Path folder, boolean goesOn) throws IOException {
+    private static Still still(VirtualMachine machine, Path folder, boolean goesOn) throws IOException {
         Optional<Devices.Kept> disk = Optional.empty();
         Still still = null;
         long turn = machine.pauseAlone();
@@ -158,7 +158,7 @@ public record Snapshot(Path folder, Description description, Instant taken, long
         FileTrees.delete(unfinished);
     }
 
-    Machine restore(Machines machines) throws IOException {
+    VirtualMachine restore(Machines machines) throws IOException {
         try (Waiting waiting = machines.waiting(spec().name(), description.bytes())) {
             SparseFiles.copy(folder.resolve(MEMORY), waiting.memory());
             return waiting.start(Files.readAllBytes(folder.resolve(DEVICES)));

@@ -15,11 +15,11 @@ final class Waiting implements Standby {
     private static final System.Logger LOG = System.getLogger(Waiting.class.getName());
 
     private final QemuProcess qemuProcess;
-    private final Function<QemuProcess, Machine> running;
+    private final Function<QemuProcess, VirtualMachine> running;
     private boolean over;
 
     /// @param running takes it when it runs
-    Waiting(QemuProcess qemuProcess, Function<QemuProcess, Machine> running) {
+    Waiting(QemuProcess qemuProcess, Function<QemuProcess, VirtualMachine> running) {
         this.qemuProcess = qemuProcess;
         this.running = running;
     }
@@ -49,7 +49,7 @@ final class Waiting implements Standby {
         return start(devices);
     }
 
-    Machine start(byte[] devices) throws IOException {
+    VirtualMachine start(byte[] devices) throws IOException {
         if (over) {
             throw new IOException(qemuProcess.name() + " is already running, or was abandoned");
         }

@@ -39,7 +39,7 @@ class FailoverTest {
         try (var lab = new Lab(folder);
                 var one = lab.runtime("one");
                 var two = lab.runtime("two")) {
-            Machine first = lab.machines(one, "one", container -> {})
+            VirtualMachine first = lab.machines(one, "one", container -> {})
                     .start(new MachineSpec("web", "guest", 96 << 20, 1, "memory=8 changed=2 disk=1", Optional.empty()));
             Lab.awaitSaid(first, "memory: round");
             Lab.awaitSaid(first, "disk: round");
@@ -54,7 +54,7 @@ class FailoverTest {
             first.container().await();
 
             long start = System.nanoTime();
-            var second = (Machine) standby.resume(devices);
+            var second = (VirtualMachine) standby.resume(devices);
             System.out.printf("pause, devices, resume: %s us; from a standby: %d us%n", pauses, since(start));
             Lab.await("it goes on", () -> last(second) > last(first));
             assertTrue(!Lab.said(second).contains("is wrong"), Lab.said(second));
@@ -65,8 +65,8 @@ class FailoverTest {
         }
     }
 
-    private void snapshot_and_restore(Lab lab, Machine machine, network.mycelium.containers.runtime.Runtime runtime)
-            throws Exception {
+    private void snapshot_and_restore(
+            Lab lab, VirtualMachine machine, network.mycelium.containers.runtime.Runtime runtime) throws Exception {
         Snapshot snapshot = machine.snapshot(folder.resolve("kept"));
         System.out.printf(
                 "a snapshot of %d bytes: pause of %d ms%n",
@@ -79,7 +79,7 @@ class FailoverTest {
         Machines machines = lab.machines(runtime, "two", container -> {});
         lab.give(snapshot);
         machines.check(snapshot);
-        Machine again = machines.restore(snapshot);
+        VirtualMachine again = machines.restore(snapshot);
         Lab.await("it goes on from there", () -> last(again) > kept);
         assertEquals(machine.spec(), again.spec());
         assertTrue(!Lab.said(again).contains("is wrong"), Lab.said(again));
@@ -122,7 +122,7 @@ class FailoverTest {
         return (System.nanoTime() - start) / 1000;
     }
 
-    private static long last(Machine machine) throws Exception {
+    private static long last(VirtualMachine machine) throws Exception {
         return ROUND.matcher(Lab.said(machine))
                 .results()
                 .mapToLong(round -> Long.parseLong(round.group(1)))

@@ -82,7 +82,7 @@ class GuestPlatformsTest {
             var older = new Qemu(program, "riscv-virt-7.2", Qemu.TRANSLATION);
             Machines machines = lab.machines(runtime, "one", older, guest);
             Hardware hardware = spec(GuestPlatform.RISCV64, "auto").hardware();
-            Machine machine =
+            VirtualMachine machine =
                     machines.start(new MachineSpec("web", "guest", 256 << 20, 1, "", Optional.empty(), hardware));
             try {
                 Lab.awaitSaid(machine, "guest: riscv64 with %d bytes on eth0".formatted(4 << 20));
@@ -108,7 +108,7 @@ class GuestPlatformsTest {
                 var other = lab.runtime("two")) {
             Qemu qemu = probed(GuestPlatform.ARM64);
             Machines machines = lab.machines(runtime, "one", qemu, guest);
-            Machine machine = machines.start(spec(GuestPlatform.ARM64, "auto"));
+            VirtualMachine machine = machines.start(spec(GuestPlatform.ARM64, "auto"));
             Snapshot snapshot;
             try {
                 Lab.awaitSaid(machine, "guest: aarch64 with %d bytes on eth0".formatted(4 << 20));
@@ -121,7 +121,7 @@ class GuestPlatformsTest {
 
             Machines elsewhere = lab.machines(other, "two", qemu, guest);
             lab.give(snapshot);
-            Machine again = elsewhere.restore(snapshot);
+            VirtualMachine again = elsewhere.restore(snapshot);
             try {
                 Lab.awaitSaid(again, "guest: round");
                 assertFalse(Lab.said(again).contains("bytes on"), "It did not boot again");
@@ -143,7 +143,7 @@ class GuestPlatformsTest {
                 var runtime = lab.runtime("one")) {
             Machines machines = lab.machines(runtime, "one", probed(GuestPlatform.ARM64), guest);
             lab.give("web", guest.resolve("disk.raw"));
-            Machine machine = machines.start(spec(GuestPlatform.ARM64, "uefi"));
+            VirtualMachine machine = machines.start(spec(GuestPlatform.ARM64, "uefi"));
             try {
                 Lab.awaitSaid(machine, "Linux version");
             } finally {

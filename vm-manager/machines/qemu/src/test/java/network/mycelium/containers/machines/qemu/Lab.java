@@ -84,13 +84,13 @@ public final class Lab implements AutoCloseable {
         hosts.forEach(TestHost::close);
     }
 
-    static String said(Machine machine) throws Exception {
+    static String said(VirtualMachine machine) throws Exception {
         try (var logs = machine.container().logs(LogQuery.ALL)) {
             return new String(logs.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
-    static void awaitSaid(Machine machine, String words) throws Exception {
+    static void awaitSaid(VirtualMachine machine, String words) throws Exception {
         try {
             await(machine.name() + " says " + words, () -> said(machine).contains(words));
         } catch (AssertionError e) {

@@ -54,7 +54,7 @@ class MachinesTest {
             Machines machines = lab.machines(runtime, "one", container -> {});
             var sizes = new ArrayList<Integer>();
             for (var hardware : List.of(Hardware.LEGACY, new Hardware("x86-64-v3", "bios", "auto", List.of(), "web"))) {
-                Machine machine =
+                VirtualMachine machine =
                         machines.start(new MachineSpec("web", "guest", 96 << 20, 1, "", Optional.empty(), hardware));
                 machine.pause();
                 sizes.add(machine.devices().length);
@@ -105,7 +105,7 @@ class MachinesTest {
             assertTrue(Thread.interrupted());
             assertEquals(List.of(), runtime.containers());
 
-            Machine machine = machines.start(spec("web", ""));
+            VirtualMachine machine = machines.start(spec("web", ""));
             Thread.currentThread().interrupt();
             machine.remove();
             assertTrue(Thread.interrupted());
@@ -128,7 +128,8 @@ class MachinesTest {
     private static void runs(Lab lab) throws Exception {
         long process;
         try (var runtime = lab.runtime("one")) {
-            Machine machine = lab.machines(runtime, "one", container -> {}).start(spec("web", "disk=2"));
+            VirtualMachine machine =
+                    lab.machines(runtime, "one", container -> {}).start(spec("web", "disk=2"));
             Lab.awaitSaid(machine, "disk: round");
             process = machine.memory().process();
             machine.leave();
@@ -138,7 +139,7 @@ class MachinesTest {
         try (var runtime = lab.runtime("one")) {
             Machines machines = lab.machines(runtime, "one", container -> {});
             machines.listen(events::add);
-            Machine machine = machines.adopt("web");
+            VirtualMachine machine = machines.adopt("web");
             assertEquals(process, machine.memory().process());
             try (var console = machine.console()) {
                 String look = "mount -t vfat /dev/vdb /mnt && cat /mnt/* && findfs LABEL=cidata && echo $((40 + 2))\n";

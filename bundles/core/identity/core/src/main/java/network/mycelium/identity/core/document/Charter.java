@@ -167,7 +167,9 @@ public record Charter(
         Set<String> kinds = new HashSet<>();
         for (Rule rule : rules) {
             Fields.require(
-                    !rule.kind().isEmpty() && rule.kind().length() <= Statement.MAX_KIND && kinds.add(rule.kind()),
+                    !rule.kind().isEmpty()
+                            && rule.kind().length() <= StatementDocument.MAX_KIND
+                            && kinds.add(rule.kind()),
                     "a charter has one rule for a kind");
             Fields.require(rule.operators() <= operators.size(), "a rule takes no more operators than there are");
             Fields.require(!rule.quorum() || !validators.isEmpty(), "a quorum takes validators");

@@ -66,8 +66,8 @@ public record Compaction(long through, SortedSet<Hash> kept) {
     /// Whether it voids a statement of its kind.
     ///
     /// @param charter the version under which the compaction was made
-    public boolean covers(int charter, Document<Statement> document) {
-        Statement statement = document.content();
+    public boolean covers(int charter, Document<StatementDocument> document) {
+        StatementDocument statement = document.content();
         boolean reached =
                 statement.charter() < charter || statement.charter() == charter && statement.sequence() <= through;
         return reached
@@ -76,7 +76,7 @@ public record Compaction(long through, SortedSet<Hash> kept) {
     }
 
     /// Empty if the body is malformed: such a compaction voids nothing.
-    public static Optional<Compaction> of(Statement statement) {
+    public static Optional<Compaction> of(StatementDocument statement) {
         try {
             return Optional.of(parse(statement.body()));
         } catch (MalformedDocument e) {
@@ -86,7 +86,7 @@ public record Compaction(long through, SortedSet<Hash> kept) {
 
     /// @throws MalformedDocument if it is not in canonical form
     public static Compaction parse(byte[] body) {
-        return Fields.canonical(KIND, body, Statement.MAX_BODY, Compaction::read, Compaction::write);
+        return Fields.canonical(KIND, body, StatementDocument.MAX_BODY, Compaction::read, Compaction::write);
     }
 
     public byte[] toBytes() {

@@ -14,8 +14,8 @@ public record Document<T>(T content, byte[] bytes, Hash hash) {
         return new Document<>(Genesis.parse(bytes), bytes, Hash.sha256(bytes));
     }
 
-    public static Document<Statement> statement(byte[] bytes) {
-        return new Document<>(Statement.parse(bytes), bytes, Hash.sha256(bytes));
+    public static Document<StatementDocument> statement(byte[] bytes) {
+        return new Document<>(StatementDocument.parse(bytes), bytes, Hash.sha256(bytes));
     }
 
     @Override

@@ -16,7 +16,7 @@ public record Signed(byte[] document, List<Signature> signatures) {
     /// All keyholders of a charter, and all validators.
     public static final int MAX_SIGNATURES = Charter.MAX_KEYHOLDERS * 2 + Charter.MAX_VALIDATORS;
 
-    public static final int MAX_SIZE = Statement.MAX_SIZE + MAX_SIGNATURES * 128;
+    public static final int MAX_SIZE = StatementDocument.MAX_SIZE + MAX_SIGNATURES * 128;
 
     public Signed {
         signatures = List.copyOf(signatures);

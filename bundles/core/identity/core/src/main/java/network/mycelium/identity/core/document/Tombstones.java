@@ -18,7 +18,7 @@ public final class Tombstones {
 
     private Tombstones() {}
 
-    public static boolean isTombstone(Statement statement) {
+    public static boolean isTombstone(StatementDocument statement) {
         byte[] body = statement.body();
         return switch (statement.kind()) {
             case "directive" -> Arrays.equals(body, WITHDRAWN_DIRECTIVE);

@@ -14,7 +14,7 @@ public record Renewal(int generation, long expires) {
 
     /// @throws MalformedDocument if it is none
     public static Renewal parse(byte[] body) {
-        return Fields.canonical("renewal", body, Member.MAX_BODY, Renewal::read, Renewal::write);
+        return Fields.canonical("renewal", body, MemberBody.MAX_BODY, Renewal::read, Renewal::write);
     }
 
     public byte[] toBytes() {

@@ -14,7 +14,7 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
@@ -309,7 +309,7 @@ public final class NextCharter {
     /// A lower rule would put open proposals into effect, also one that has lost to the statement in effect. If so,
     /// this closes the past without them: nothing else voids a valid signature.
     public NextCharter withoutProposals() {
-        Set<Document<Statement>> open =
+        Set<Document<StatementDocument>> open =
                 store.holding().proposals().stream().map(Held::document).collect(Collectors.toSet());
         return !open.isEmpty()
                         && preview().comesBack().stream().map(Held::document).anyMatch(open::contains)

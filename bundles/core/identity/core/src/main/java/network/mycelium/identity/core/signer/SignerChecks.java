@@ -12,8 +12,8 @@ import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Held;
@@ -125,18 +125,18 @@ public final class SignerChecks {
                 .orElse(1L);
     }
 
-    private static int generation(Statement statement) {
+    private static int generation(StatementDocument statement) {
         return statement
                 .member()
-                .map(Member::generation)
+                .map(MemberBody::generation)
                 .or(() -> statement.renewal().map(Renewal::generation))
                 .orElse(0);
     }
 
     /// @param said the statement that this key would sign
-    public List<String> statement(Document<Statement> said) {
+    public List<String> statement(Document<StatementDocument> said) {
         List<String> why = new ArrayList<>();
-        Statement statement = said.content();
+        StatementDocument statement = said.content();
         Document<Charter> tip = store.holding().tip();
         boolean known = store.hasStatement(said.hash());
         if (!known && !statement.charterHash().equals(tip.hash())) {
@@ -166,7 +166,7 @@ public final class SignerChecks {
         return why;
     }
 
-    private List<String> quota(Document<Statement> said) {
+    private List<String> quota(Document<StatementDocument> said) {
         Register register = said.content().register();
         if (register.kind().equals(Compaction.KIND)) {
             return List.of("nodes sign compactions by themselves; `network compact` starts one");
@@ -186,7 +186,7 @@ public final class SignerChecks {
     }
 
     /// An operator's signature counts from the charter on that names it. A validator's is another matter.
-    private boolean isBeforeOwnTime(Statement statement, Charter present) {
+    private boolean isBeforeOwnTime(StatementDocument statement, Charter present) {
         return !present.rule(statement.register().kind()).quorum()
                 && present.operator(self)
                         .filter(operator -> operator.since() > statement.charter())
@@ -200,7 +200,7 @@ public final class SignerChecks {
     }
 
     /// A key that ended stays at its end, and a member that comes back does so under a new generation.
-    private List<String> certificate(String id, Member member) {
+    private List<String> certificate(String id, MemberBody member) {
         List<String> why = new ArrayList<>();
         boolean same = store.holding()
                 .member(id)

@@ -2,7 +2,7 @@ package network.mycelium.identity.core.state;
 
 import java.util.List;
 import java.util.Optional;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.wire.Key;
 
 /// A member by the certificate that holds.
@@ -14,7 +14,7 @@ import network.mycelium.identity.core.wire.Key;
 /// @param expires in milliseconds, 0 for never: the latest of its certificate and its renewals; for showing alone
 public record MemberState(
         String id, Held certificate, Optional<Key> key, List<Key> formerKeys, boolean locked, long expires) {
-    public Member member() {
+    public MemberBody member() {
         return certificate.statement().member().orElseThrow();
     }
 

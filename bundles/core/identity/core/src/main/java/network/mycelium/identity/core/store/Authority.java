@@ -15,7 +15,7 @@ import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
 
@@ -62,23 +62,23 @@ final class Authority {
         return missing;
     }
 
-    boolean isOnPath(Statement statement) {
+    boolean isOnPath(StatementDocument statement) {
         return statement.charter() < path.length && path[statement.charter()].equals(statement.charterHash());
     }
 
     /// Whether signatures of it may count at all.
-    boolean speaks(Statement statement) {
+    boolean speaks(StatementDocument statement) {
         return isOnPath(statement) && statement.charter() >= charter.floor();
     }
 
     /// An operator now, without a break since the charter that the statement names.
-    boolean isOperator(Key key, Statement statement) {
+    boolean isOperator(Key key, StatementDocument statement) {
         Integer since = operatorsSince.get(key);
         return since != null && since <= statement.charter() && maySign(key, statement);
     }
 
     /// An operator's own compaction takes nobody else's signature.
-    private boolean maySign(Key key, Statement statement) {
+    private boolean maySign(Key key, StatementDocument statement) {
         return Scope.of(statement.register())
                 .flatMap(Scope::signer)
                 .map(peer -> key.equals(operatorsByPeer.get(peer)))
@@ -89,7 +89,7 @@ final class Authority {
         return Optional.ofNullable(operatorsByPeer.get(peer));
     }
 
-    boolean isValidator(Key key, Statement statement) {
+    boolean isValidator(Key key, StatementDocument statement) {
         return statement.charter() >= charter.validatorsSince() && validators.contains(key) && maySign(key, statement);
     }
 
@@ -133,7 +133,7 @@ final class Authority {
 
     /// Recomputes which signatures and roots support a statement.
     void support(Entry entry, Compactions compactions) {
-        Statement statement = entry.statement();
+        StatementDocument statement = entry.statement();
         Set<Key> operators = new HashSet<>();
         Set<Key> signedValidators = new HashSet<>();
         if (speaks(statement)) {
@@ -155,7 +155,7 @@ final class Authority {
     }
 
     /// Those of the keys whose signature would count.
-    Set<Key> counting(Statement statement, Collection<Key> keys) {
+    Set<Key> counting(StatementDocument statement, Collection<Key> keys) {
         Set<Key> all = new HashSet<>();
         if (speaks(statement)) {
             for (Key key : keys) {

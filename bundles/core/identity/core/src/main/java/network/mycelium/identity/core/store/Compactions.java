@@ -6,7 +6,7 @@ import java.util.Optional;
 import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.wire.Key;
 
 /// The compactions that are in effect, and the signatures that they void.
@@ -24,7 +24,7 @@ final class Compactions {
     }
 
     /// @param holder the statement that is in effect for the scope now
-    void set(Scope scope, Optional<Statement> holder) {
+    void set(Scope scope, Optional<StatementDocument> holder) {
         Optional<Key> signer = scope.signer().flatMap(authority::operator);
         if (scope.kind().equals(Compaction.KIND) || scope.signer().isPresent() && signer.isEmpty()) {
             return;
@@ -36,7 +36,7 @@ final class Compactions {
     }
 
     /// Whether a signature of a statement counts no more. A statement that a root lists is never compacted.
-    boolean voids(Key signer, Document<Statement> document) {
+    boolean voids(Key signer, Document<StatementDocument> document) {
         if (applied.isEmpty() || !authority.roots(document.hash()).isEmpty()) {
             return false;
         }

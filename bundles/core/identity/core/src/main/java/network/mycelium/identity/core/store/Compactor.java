@@ -12,9 +12,9 @@ import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Rule;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.document.Tombstones;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.wire.Hash;
@@ -43,7 +43,7 @@ public final class Compactor {
     ///
     /// @param removed how many objects it frees
     /// @param needed how many signatures it takes
-    public record Draft(Document<Statement> document, String kind, int removed, int needed) {}
+    public record Draft(Document<StatementDocument> document, String kind, int removed, int needed) {}
 
     private final Kept kept;
     private final Key self;
@@ -69,7 +69,7 @@ public final class Compactor {
     }
 
     /// A compaction that voids nothing, by which an operator makes [#isInUse] true.
-    public Document<Statement> marker() {
+    public Document<StatementDocument> marker() {
         return statement(Scope.of(self, Rule.OTHERS), new Compaction(0, new TreeSet<>()));
     }
 
@@ -114,7 +114,7 @@ public final class Compactor {
     }
 
     private static boolean isMembership(String kind) {
-        return kind.equals(Member.KIND) || kind.equals(Renewal.KIND);
+        return kind.equals(MemberBody.KIND) || kind.equals(Renewal.KIND);
     }
 
     private Optional<Draft> draft(String kind, int least) {
@@ -180,7 +180,7 @@ public final class Compactor {
         }
         return switch (register.kind()) {
             // Without the revocation, a valid admission would certify the member again.
-            case Member.KIND ->
+            case MemberBody.KIND ->
                 holder.statement().member().orElseThrow().revoked()
                         && book().holder(new Register(ADMISSION, register.key()))
                                 .filter(admission -> !Holding.expired(admission.held(), now))
@@ -222,19 +222,19 @@ public final class Compactor {
         return book().holder(scope.register())
                 .map(Entry::statement)
                 .filter(holder -> holder.charter() == authority().charter().version())
-                .map(Statement::sequence)
+                .map(StatementDocument::sequence)
                 .orElse(0L);
     }
 
     /// Ranks above this signer's earlier drafts, so that none of those can take effect after it.
-    private Document<Statement> statement(Scope scope, Compaction body) {
+    private Document<StatementDocument> statement(Scope scope, Compaction body) {
         long sequence = pending(scope).stream()
                         .filter(entry -> entry.signers().contains(self)
                                 || entry.statement().sequence() < sequenceInEffect(scope) + MAX_DRAFTS / 2)
                         .mapToLong(entry -> entry.statement().sequence())
                         .reduce(sequenceInEffect(scope), Math::max)
                 + 1;
-        return Document.statement(Statement.of(
+        return Document.statement(StatementDocument.of(
                         kept.genesis.hash(),
                         scope.register(),
                         authority().charter().version(),
@@ -247,8 +247,8 @@ public final class Compactor {
     }
 
     /// The compactions that others proposed and that drop nothing in use here; one of each kind at most.
-    public List<Document<Statement>> signable() {
-        List<Document<Statement>> all = new ArrayList<>();
+    public List<Document<StatementDocument>> signable() {
+        List<Document<StatementDocument>> all = new ArrayList<>();
         for (Register register : book().registers(Compaction.KIND)) {
             Scope.of(register)
                     .filter(scope -> scope.signer().isEmpty() && !isOwn(scope.kind()) && maySign(scope.kind()))
@@ -261,7 +261,7 @@ public final class Compactor {
         return all;
     }
 
-    private boolean isHarmless(String kind, Statement proposal) {
+    private boolean isHarmless(String kind, StatementDocument proposal) {
         Compaction body = Compaction.of(proposal).orElse(null);
         long floor = book().floor(self, kind);
         if (body == null || body.through() < floor || body.through() > floor + MAX_STEP) {
@@ -289,7 +289,7 @@ public final class Compactor {
     }
 
     /// The latest compaction of a kind that this signer proposed or co-signed and that still lacks signatures.
-    private Optional<Statement> promised(String kind) {
+    private Optional<StatementDocument> promised(String kind) {
         return pending(Scope.shared(kind)).stream()
                 .filter(entry -> !isOwn(kind))
                 .filter(entry -> entry.signers().contains(self))
@@ -314,7 +314,7 @@ public final class Compactor {
     }
 
     /// Whether this signer's signature of a statement is void, or will be by a compaction that it signed.
-    public boolean voids(Document<Statement> document) {
+    public boolean voids(Document<StatementDocument> document) {
         return book().voids(self, document)
                 || promised(document.content().kind())
                         .flatMap(promise ->

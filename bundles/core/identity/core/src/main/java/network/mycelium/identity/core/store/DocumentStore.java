@@ -16,7 +16,7 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.Limits;
@@ -286,7 +286,7 @@ public final class DocumentStore {
         return kept.statements.of(Register.member(member)).stream()
                 .map(entry -> entry.statement().member().orElseThrow())
                 .filter(m -> revocations || !m.revoked())
-                .mapToInt(Member::generation)
+                .mapToInt(MemberBody::generation)
                 .max()
                 .orElse(0);
     }

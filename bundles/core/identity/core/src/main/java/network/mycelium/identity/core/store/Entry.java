@@ -11,7 +11,7 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -21,14 +21,14 @@ final class Entry {
     /// Of two statements about one register, the later in this order holds.
     static final Comparator<Entry> RANK = Comparator.comparing((Entry e) -> e.document, Entry::compare);
 
-    final Document<Statement> document;
+    final Document<StatementDocument> document;
     final Map<Key, byte[]> signatures = new TreeMap<>();
     Set<Key> operators = Set.of();
     Set<Key> validators = Set.of();
     Set<Hash> roots = Set.of();
     boolean satisfied;
 
-    Entry(Document<Statement> document) {
+    Entry(Document<StatementDocument> document) {
         this.document = document;
     }
 
@@ -42,7 +42,7 @@ final class Entry {
         return copy;
     }
 
-    Statement statement() {
+    StatementDocument statement() {
         return document.content();
     }
 
@@ -51,9 +51,9 @@ final class Entry {
     }
 
     /// The order of rank: for members and renewals the generation comes first, then what cannot be undone in it.
-    static int compare(Document<Statement> one, Document<Statement> other) {
-        Statement a = one.content();
-        Statement b = other.content();
+    static int compare(Document<StatementDocument> one, Document<StatementDocument> other) {
+        StatementDocument a = one.content();
+        StatementDocument b = other.content();
         int order = 0;
         if (a.member().isPresent() && b.member().isPresent()) {
             order = Integer.compare(

@@ -10,7 +10,7 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Limits;
@@ -125,8 +125,8 @@ final class Intake {
     }
 
     private Outcome statement(Signed signed, Sender from, long now) {
-        Document<Statement> document = Document.statement(signed.document());
-        Statement statement = document.content();
+        Document<StatementDocument> document = Document.statement(signed.document());
+        StatementDocument statement = document.content();
         if (!statement.network().equals(kept.genesis.hash())) {
             return new Outcome.Refused("it is of another network");
         }
@@ -174,7 +174,7 @@ final class Intake {
     }
 
     /// What is said once ends within 30 days, and is not taken again after it was forgotten.
-    private Optional<Outcome> once(Statement statement, long now) {
+    private Optional<Outcome> once(StatementDocument statement, long now) {
         if (!kept.statements.authority().rule(statement.register()).once()) {
             return Optional.empty();
         }

@@ -9,8 +9,8 @@ import java.util.Set;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Limits;
@@ -93,7 +93,7 @@ final class Kept {
     /// Adds signatures of a statement that are verified.
     ///
     /// @return whether something else holds now
-    boolean add(Document<Statement> document, Map<Key, byte[]> good) {
+    boolean add(Document<StatementDocument> document, Map<Key, byte[]> good) {
         Set<Register> touched = statements.add(document, good);
         changed(touched);
         refreshMembers(touched, document.content().register());
@@ -104,7 +104,7 @@ final class Kept {
         Set<Register> all = new HashSet<>(touched);
         all.add(offered);
         for (Register register : all) {
-            if (register.kind().equals(Member.KIND) || register.kind().equals(Renewal.KIND)) {
+            if (register.kind().equals(MemberBody.KIND) || register.kind().equals(Renewal.KIND)) {
                 members.refresh(register.key());
             }
         }

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Rotation;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Limits;
@@ -41,7 +41,7 @@ final class MemberBook {
         Set<String> ids = new HashSet<>();
         before.forEach(step -> ids.add(step.rotation().member()));
         statements.all().stream()
-                .filter(entry -> entry.register().kind().equals(Member.KIND))
+                .filter(entry -> entry.register().kind().equals(MemberBody.KIND))
                 .forEach(entry -> ids.add(entry.register().key()));
         ids.forEach(this::refresh);
     }
@@ -102,14 +102,14 @@ final class MemberBook {
         return steps.containsKey(hash);
     }
 
-    private java.util.stream.Stream<Member> certificates(String id) {
+    private java.util.stream.Stream<MemberBody> certificates(String id) {
         return statements.of(Register.member(id)).stream()
                 .flatMap(entry -> entry.statement().member().stream())
                 .filter(member -> !member.revoked());
     }
 
     /// The rotations that follow from the first key of a certificate.
-    private Set<Hash> wanted(String id, Member certificate, Optional<Rotation> candidate) {
+    private Set<Hash> wanted(String id, MemberBody certificate, Optional<Rotation> candidate) {
         Set<Hash> wanted = new HashSet<>();
         walk(id, certificate, candidate, wanted);
         return wanted;
@@ -118,7 +118,7 @@ final class MemberBook {
     /// The keys of a generation, the first one first.
     private record Keys(List<Key> all, boolean locked) {}
 
-    private Keys walk(String id, Member certificate, Optional<Rotation> candidate, Set<Hash> wanted) {
+    private Keys walk(String id, MemberBody certificate, Optional<Rotation> candidate, Set<Hash> wanted) {
         List<Key> keys = new ArrayList<>(List.of(certificate.firstKey().orElseThrow()));
         while (keys.size() <= Limits.ROTATIONS) {
             Place place = new Place(id, certificate.generation(), keys.getLast());
@@ -186,7 +186,7 @@ final class MemberBook {
     }
 
     private MemberState state(String id, Entry certificate) {
-        Member member = certificate.statement().member().orElseThrow();
+        MemberBody member = certificate.statement().member().orElseThrow();
         Keys keys = walk(id, member, Optional.empty(), new HashSet<>());
         return new MemberState(
                 id,

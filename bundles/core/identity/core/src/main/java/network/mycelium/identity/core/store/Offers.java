@@ -11,7 +11,7 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.state.MemberState;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.core.wire.Key;
@@ -47,7 +47,7 @@ final class Offers {
         statements.all().stream()
                 .filter(Entry::isSupported)
                 .sorted(Comparator.comparing((Entry e) -> !e.register().kind().equals(Compaction.KIND))
-                        .thenComparing(e -> !e.register().kind().equals(Member.KIND))
+                        .thenComparing(e -> !e.register().kind().equals(MemberBody.KIND))
                         .thenComparing(e -> e.document.hash()))
                 .forEach(e ->
                         all.put(digest(e.document.hash(), e.signatures.keySet()), new Item.OfStatement(e.signed())));

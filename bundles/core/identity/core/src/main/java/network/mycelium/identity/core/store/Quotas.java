@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Limits;
@@ -29,7 +29,7 @@ final class Quotas {
     /// @param operator empty for the kinds that take several signatures
     record Owner(Optional<Key> operator, String kinds) {
         static Owner of(Key operator, String kind) {
-            boolean apart = kind.equals(Member.KIND) || kind.equals(Renewal.KIND) || kind.equals(Compaction.KIND);
+            boolean apart = kind.equals(MemberBody.KIND) || kind.equals(Renewal.KIND) || kind.equals(Compaction.KIND);
             return new Owner(Optional.of(operator), apart ? kind : OTHER);
         }
 

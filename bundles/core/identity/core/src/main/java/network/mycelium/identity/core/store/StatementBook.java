@@ -17,7 +17,7 @@ import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Compaction.Scope;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Limits;
@@ -98,7 +98,7 @@ final class StatementBook {
         return all;
     }
 
-    boolean voids(Key signer, Document<Statement> document) {
+    boolean voids(Key signer, Document<StatementDocument> document) {
         return compactions.voids(signer, document);
     }
 
@@ -198,7 +198,7 @@ final class StatementBook {
 
     /// Whether a statement that these keys signed would be forgotten at once, for one that all of them support outranks
     /// it.
-    boolean isOutranked(Document<Statement> document, Set<Key> counting) {
+    boolean isOutranked(Document<StatementDocument> document, Set<Key> counting) {
         if (!authority.missingLists().isEmpty()) {
             return false;
         }
@@ -218,7 +218,7 @@ final class StatementBook {
     /// Adds signatures that are verified to a statement.
     ///
     /// @return the registers of which something else holds now
-    Set<Register> add(Document<Statement> document, Map<Key, byte[]> signatures) {
+    Set<Register> add(Document<StatementDocument> document, Map<Key, byte[]> signatures) {
         Entry entry = entries.get(document.hash());
         if (entry == null) {
             entry = new Entry(document);

@@ -24,7 +24,7 @@ final class Case {
     boolean released;
     boolean dead;
     /// What was last believed of it, by all that this node knows.
-    MemberState believed = MemberState.ALIVE;
+    Liveness believed = Liveness.ALIVE;
 
     Case(long place, Version version, long since) {
         this.place = place;

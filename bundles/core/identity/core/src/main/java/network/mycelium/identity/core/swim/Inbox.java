@@ -13,7 +13,7 @@ final class Inbox {
     private final Suspicions suspicions;
     private final Neighbours neighbours;
     private final News news;
-    private final Intake intake;
+    private final UpdateFilter intake;
     private final LocalMemberState own;
     private final Output output;
 
@@ -23,7 +23,7 @@ final class Inbox {
             Suspicions suspicions,
             Neighbours neighbours,
             News news,
-            Intake intake,
+            UpdateFilter intake,
             LocalMemberState own,
             Output output) {
         this.self = self;

@@ -25,7 +25,7 @@ final class News {
     private final Suspicions suspicions;
     private final Neighbours neighbours;
     private final Output output;
-    private final Comparison comparison;
+    private final RingComparison comparison;
     private final Reports reports = new Reports();
     private final List<Long> lacking = new ArrayList<>();
     private boolean waiting;
@@ -36,7 +36,7 @@ final class News {
         this.suspicions = suspicions;
         this.neighbours = neighbours;
         this.output = output;
-        this.comparison = new Comparison(members, suspicions);
+        this.comparison = new RingComparison(members, suspicions);
     }
 
     /// Whether something is to be told with the next tick.

@@ -162,7 +162,7 @@ final class Suspicions {
     long due(long again) {
         long due = Long.MAX_VALUE;
         for (Case one : cases.values()) {
-            due = Math.min(due, one.believed == MemberState.ALIVE ? again : due);
+            due = Math.min(due, one.believed == Liveness.ALIVE ? again : due);
             due = Math.min(due, one.dead ? due : one.deadAt(timing));
             due = Math.min(due, one.agreed && !one.released && !one.dead ? one.since + timing.release() : due);
             due = Math.min(due, one.own && !one.open ? one.since + timing.alone() : due);
@@ -201,11 +201,11 @@ final class Suspicions {
         cases.values().stream().filter(one -> !one.dead).forEach(one -> one.since += millis);
     }
 
-    MemberState state(long place) {
+    Liveness state(long place) {
         Case found = cases.get(place);
         if (found == null || !found.own && !found.agreed) {
-            return MemberState.ALIVE;
+            return Liveness.ALIVE;
         }
-        return found.dead ? MemberState.DEAD : found.released ? MemberState.RELEASED : MemberState.SUSPECTED;
+        return found.dead ? Liveness.DEAD : found.released ? Liveness.RELEASED : Liveness.SUSPECTED;
     }
 }

@@ -31,7 +31,7 @@ public final class Swim {
     private final Neighbours neighbours;
     private final News news;
     private final LocalMemberState own;
-    private final Intake intake;
+    private final UpdateFilter intake;
     private final Inbox inbox;
     private long lastTick;
     private long due;
@@ -50,7 +50,7 @@ public final class Swim {
         this.neighbours = new Neighbours(self, timing, members, suspicions, output);
         this.news = new News(self, members, suspicions, neighbours, output);
         this.own = new LocalMemberState(self, report, signatures, members, news);
-        this.intake = new Intake(members, news, signatures);
+        this.intake = new UpdateFilter(members, news, signatures);
         this.inbox = new Inbox(self, members, suspicions, neighbours, news, intake, own, output);
         own.say(new Version(run, 1), now);
     }
@@ -162,7 +162,7 @@ public final class Swim {
     public void receive(long from, Message message, long now) {
         awake(now);
         Neighbour sender = neighbours.get(from);
-        if (sender == null || !sender.linked || sender.forged >= Intake.MAX_FORGED) {
+        if (sender == null || !sender.linked || sender.forged >= UpdateFilter.MAX_FORGED) {
             return;
         }
         sender.hear(timing, now);
@@ -235,7 +235,7 @@ public final class Swim {
             output.changed(self);
         }
         for (Case one : suspicions.all()) {
-            MemberState state = state(one.place, now);
+            Liveness state = state(one.place, now);
             if (state != one.believed) {
                 one.believed = state;
                 output.changed(one.place);
@@ -281,15 +281,15 @@ public final class Swim {
     }
 
     /// A member that this node receives messages from is alive. If it receives none at all, it can judge no member.
-    public MemberState state(long place, long now) {
+    public Liveness state(long place, long now) {
         if (members.get(place).isEmpty()) {
-            return MemberState.DEAD;
+            return Liveness.DEAD;
         }
         if (place == self || neighbours.hears(place, now)) {
-            return MemberState.ALIVE;
+            return Liveness.ALIVE;
         }
-        MemberState state = suspicions.state(place);
-        return alone && state == MemberState.ALIVE ? MemberState.SUSPECTED : state;
+        Liveness state = suspicions.state(place);
+        return alone && state == Liveness.ALIVE ? Liveness.SUSPECTED : state;
     }
 
     /// The last word of each member of whom anything was heard, dead ones too.

@@ -20,8 +20,8 @@ import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.store.Preview;
 import network.mycelium.identity.core.wire.Hash;
@@ -62,7 +62,7 @@ class SignerTest {
 
     @Test
     void a_recovery_code_says_nothing_but_charters() {
-        Statement directive = lone.directive("d", 1, 1);
+        StatementDocument directive = lone.directive("d", 1, 1);
         lone.say(directive, CODE1, CODE2);
         assertThat(lone.holds(directive)).isFalse();
         lone.amend(next -> next.add("new laptop", BOB), CODE1, CODE2, BOB);
@@ -71,9 +71,9 @@ class SignerTest {
 
     @Test
     void removing_shows_what_falls_and_what_comes_back_and_how_many_may_be_lost() {
-        Statement before = world.member(world.tip(), 1, Stubs.certificate(1, MACHINE));
-        Statement byCarol = world.member(world.tip(), 2, Stubs.certificate(1, MACHINE));
-        Statement both = world.directive("d", 1, 1);
+        StatementDocument before = world.member(world.tip(), 1, Stubs.certificate(1, MACHINE));
+        StatementDocument byCarol = world.member(world.tip(), 2, Stubs.certificate(1, MACHINE));
+        StatementDocument both = world.directive("d", 1, 1);
         world.say(before, ALICE);
         world.say(byCarol, CAROL);
         world.say(both, ALICE, CAROL);
@@ -94,11 +94,11 @@ class SignerTest {
     @Test
     void revocations_of_a_certified_generation_are_kept_and_ones_beyond_fall() {
         world.say(world.member(world.tip(), 1, Stubs.certificate(1, MACHINE)), ALICE);
-        Statement revocation = world.member(world.tip(), 2, Member.revoked(1));
+        StatementDocument revocation = world.member(world.tip(), 2, MemberBody.revoked(1));
         world.say(revocation, CAROL);
         NextCharter next = NextCharter.after(world.store, 1, NOW).remove("op2");
         assertThat(next.revocations().stream().map(Held::statement)).containsExactly(revocation);
-        world.say(world.member(world.tip(), 3, Member.revoked(9)), CAROL);
+        world.say(world.member(world.tip(), 3, MemberBody.revoked(9)), CAROL);
         assertThat(NextCharter.after(world.store, 1, NOW).remove("op2").revocations())
                 .isEmpty();
     }
@@ -107,7 +107,7 @@ class SignerTest {
     void a_seventeenth_root_makes_one_list_of_all() {
         Hash last = null;
         for (int i = 0; i < Charter.MAX_ROOTS + 1; i++) {
-            Statement directive = world.directive("d" + i, 1, i);
+            StatementDocument directive = world.directive("d" + i, 1, i);
             world.say(directive, ALICE, CAROL);
             last = hash(directive);
             Hash listed = last;
@@ -125,7 +125,7 @@ class SignerTest {
 
     @Test
     void closing_lists_all_that_holds_and_nothing_else_counts() {
-        Statement directive = world.directive("d", 1, 1);
+        StatementDocument directive = world.directive("d", 1, 1);
         world.say(directive, ALICE, BOB);
         NextCharter next = NextCharter.after(world.store, 1, NOW).close();
         assertThat(next.charter().content().floor()).isEqualTo(1);
@@ -199,7 +199,7 @@ class SignerTest {
         Register register = new Register("directive", "d");
         world.say(world.directive("d", 41, 1), CAROL);
         assertThat(checks(SignerMemory.empty()).sequence(register, 0)).isEqualTo(1);
-        Statement held = world.directive("d", 7, 1);
+        StatementDocument held = world.directive("d", 7, 1);
         world.say(held, ALICE, BOB);
         assertThat(checks(SignerMemory.empty()).sequence(register, 0)).isEqualTo(8);
         assertThat(checks(SignerMemory.empty()).statement(document(world.directive("d", 9, 1))))
@@ -214,7 +214,7 @@ class SignerTest {
     @Test
     void a_new_operator_does_not_sign_what_was_proposed_before_its_time() {
         Key dora = Stubs.key("dora");
-        Statement earlier = world.directive("d", 1, 1);
+        StatementDocument earlier = world.directive("d", 1, 1);
         world.say(earlier, ALICE);
         world.amend(next -> next.add("dora", dora), ALICE, BOB, CAROL);
 
@@ -229,14 +229,14 @@ class SignerTest {
         assertThat(world.holds(earlier)).isFalse();
     }
 
-    private static Document<Statement> document(Statement statement) {
+    private static Document<StatementDocument> document(StatementDocument statement) {
         return Document.statement(statement.toBytes());
     }
 
     @Test
     void an_ended_key_and_a_used_generation_get_no_certificate() {
         world.say(world.member(world.tip(), 1, Stubs.certificate(1, MACHINE)), ALICE);
-        world.say(world.member(world.tip(), 1, Member.revoked(1)), ALICE);
+        world.say(world.member(world.tip(), 1, MemberBody.revoked(1)), ALICE);
         SignerMemory memory = SignerMemory.empty().ended(Set.of(MACHINE));
         var old = document(world.member(world.tip(), 1, Stubs.certificate(2, MACHINE)));
         assertThat(checks(memory).statement(old)).singleElement().asString().contains("use a new key");

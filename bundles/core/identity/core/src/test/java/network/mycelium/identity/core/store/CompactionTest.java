@@ -27,8 +27,8 @@ import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.state.Held;
@@ -58,8 +58,8 @@ class CompactionTest {
     }
 
     /// The first one proposes, and the others approve.
-    private static Document<Statement> decide(List<SimulatedSigner> signers, String name, byte[] body) {
-        Document<Statement> proposal = signers.getFirst().publish(DIRECTIVE, name, body, 0);
+    private static Document<StatementDocument> decide(List<SimulatedSigner> signers, String name, byte[] body) {
+        Document<StatementDocument> proposal = signers.getFirst().publish(DIRECTIVE, name, body, 0);
         for (SimulatedSigner signer : signers.subList(1, signers.size())) {
             signer.take(signers.getFirst().signed.getLast());
             signer.approve(proposal);
@@ -185,10 +185,12 @@ class CompactionTest {
         sync(group);
     }
 
-    private static Document<Statement> compaction(SimulatedSigner by, Scope scope, long through, Hash... spared) {
+    private static Document<StatementDocument> compaction(
+            SimulatedSigner by, Scope scope, long through, Hash... spared) {
         var kept = new TreeSet<Hash>();
         List.of(spared).forEach(hash -> kept.add(Compaction.id(hash)));
-        Document<Statement> document = by.draft(scope.register(), 0, new Compaction(through, kept).toBytes(), 0);
+        Document<StatementDocument> document =
+                by.draft(scope.register(), 0, new Compaction(through, kept).toBytes(), 0);
         by.sign(document);
         return document;
     }
@@ -199,7 +201,7 @@ class CompactionTest {
         List<SimulatedSigner> two = all.subList(0, 2);
         SimulatedSigner rogue = all.get(1);
         decide(two, "live", BODY);
-        Document<Statement> gone = decide(two, "gone", BODY);
+        Document<StatementDocument> gone = decide(two, "gone", BODY);
         decide(two, "gone", WITHDRAWN);
         compactTogether(two);
         decide(two, "next", BODY);
@@ -238,9 +240,9 @@ class CompactionTest {
     void a_proposal_outlives_a_compaction_and_a_compaction_outlives_its_signer() {
         List<SimulatedSigner> all = network(2, List.of(ALICE, BOB, CAROL));
         SimulatedSigner alice = all.getFirst();
-        Document<Statement> gone = decide(List.of(alice, all.get(2)), "gone", BODY);
+        Document<StatementDocument> gone = decide(List.of(alice, all.get(2)), "gone", BODY);
         decide(List.of(alice, all.get(2)), "gone", WITHDRAWN);
-        Document<Statement> waiting = alice.publish(DIRECTIVE, "waiting", BODY, 0);
+        Document<StatementDocument> waiting = alice.publish(DIRECTIVE, "waiting", BODY, 0);
         compactTogether(all.subList(0, 2));
         sync(all);
         all.get(2).approve(waiting);
@@ -273,7 +275,7 @@ class CompactionTest {
             if (i < 3) {
                 staying.add(key.peer());
             } else {
-                founder.approve(founder.draft(member, 1, Member.revoked(1).toBytes(), 0));
+                founder.approve(founder.draft(member, 1, MemberBody.revoked(1).toBytes(), 0));
             }
         }
         founder.compact(true);
@@ -285,7 +287,7 @@ class CompactionTest {
 
         Holding holding = founder.store.holding();
         assertThat(holding.all("label")).isEmpty();
-        assertThat(holding.all(Member.KIND)).hasSize(3);
+        assertThat(holding.all(MemberBody.KIND)).hasSize(3);
         assertThat(holding.all(Renewal.KIND)).hasSize(3);
         assertThat(holding.members()).extracting(MemberState::id).containsExactlyInAnyOrderElementsOf(staying);
     }
@@ -294,7 +296,7 @@ class CompactionTest {
     void a_flooding_signer_is_bounded_in_bytes_and_nodes_agree_in_any_order() {
         List<SimulatedSigner> all = network(1, List.of(ALICE, BOB));
         SimulatedSigner rogue = all.get(1);
-        byte[] large = new byte[Statement.MAX_BODY];
+        byte[] large = new byte[StatementDocument.MAX_BODY];
         for (int i = 0; i < 560; i++) {
             rogue.sign(rogue.draft(new Register("junk", "k" + i), 0, large, 0));
         }

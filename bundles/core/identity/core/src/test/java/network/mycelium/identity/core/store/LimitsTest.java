@@ -26,7 +26,7 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.state.Alarm;
 import network.mycelium.identity.core.state.Limits;
@@ -41,28 +41,28 @@ class LimitsTest {
     private final Document<Genesis> genesis = Stubs.genesis(1, 1, List.of(ALICE), List.of());
     private final DocumentStore store = new DocumentStore(genesis, Stubs.CHECK);
 
-    private Statement label(int i) {
+    private StatementDocument label(int i) {
         return Stubs.statement(
                 genesis, genesis.content().charter(), new Register("label", "k" + i), 1, 0, new byte[] {1});
     }
 
-    private List<Statement> labels(int count) {
-        List<Statement> all = new ArrayList<>();
+    private List<StatementDocument> labels(int count) {
+        List<StatementDocument> all = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             all.add(label(i));
         }
         return all;
     }
 
-    private static void trust(DocumentStore store, Statement statement, Key... signers) {
+    private static void trust(DocumentStore store, StatementDocument statement, Key... signers) {
         store.offer(Stubs.statement(statement, signers), Sender.DISK, NOW);
     }
 
     @Test
     void over_the_quota_those_with_the_lowest_register_hashes_count_in_any_order() {
-        List<Statement> all = labels(Limits.OTHERS + 40);
+        List<StatementDocument> all = labels(Limits.OTHERS + 40);
         Set<Register> lowest = Set.copyOf(all.stream()
-                .map(Statement::register)
+                .map(StatementDocument::register)
                 .sorted(Comparator.comparing(Register::hash))
                 .limit(Limits.OTHERS)
                 .toList());
@@ -94,7 +94,7 @@ class LimitsTest {
         next.lists().forEach(list -> store.offer(new Item.OfRoot(list).toBytes(), Sender.DISK, NOW));
         assertThat(store.shortage(ALICE, new Register("other", "one more"), 100))
                 .isEmpty();
-        Statement more =
+        StatementDocument more =
                 Stubs.statement(genesis, store.holding().tip(), new Register("label", "one more"), 1, 0, new byte[0]);
         trust(store, more, ALICE);
         assertThat(World.holds(store, more)).isTrue();
@@ -150,7 +150,7 @@ class LimitsTest {
         Sender peer = Sender.member("peer");
         int kept = 0;
         Outcome last = null;
-        for (Statement statement : labels(Limits.CHECKS_OF_PEER + 1)) {
+        for (StatementDocument statement : labels(Limits.CHECKS_OF_PEER + 1)) {
             last = store.offer(Stubs.statement(statement, ALICE), peer, NOW);
             kept += last instanceof Outcome.Kept ? 1 : 0;
         }
@@ -165,7 +165,7 @@ class LimitsTest {
     @Test
     void strangers_share_a_budget_that_members_do_not_use() {
         int kept = 0;
-        List<Statement> all = labels(1_000);
+        List<StatementDocument> all = labels(1_000);
         for (int i = 0; i < all.size(); i++) {
             Outcome outcome = store.offer(Stubs.statement(all.get(i), ALICE), Sender.stranger("s" + i), NOW);
             kept += outcome instanceof Outcome.Wait ? 0 : 1;

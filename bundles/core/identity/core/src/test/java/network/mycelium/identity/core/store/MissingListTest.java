@@ -16,7 +16,7 @@ import network.mycelium.identity.core.Stubs;
 import network.mycelium.identity.core.World;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Rule;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.state.Limits;
 import network.mycelium.identity.core.verify.Sender;
@@ -50,7 +50,7 @@ class MissingListTest {
     @ParameterizedTest
     @MethodSource("changes")
     void every_listed_statement_stays_in_effect_also_after_a_restart(UnaryOperator<NextCharter> change) {
-        List<Statement> all = IntStream.range(0, MANY)
+        List<StatementDocument> all = IntStream.range(0, MANY)
                 .mapToObj(i -> world.directive("d" + i, 1, i))
                 .toList();
         all.forEach(statement -> world.say(statement, ALICE));
@@ -73,12 +73,12 @@ class MissingListTest {
 
     @Test
     void a_listed_statement_is_kept_though_a_later_one_arrives_before_the_list() {
-        Statement listed = world.directive("web", 1, 1);
+        StatementDocument listed = world.directive("web", 1, 1);
         world.say(listed, ALICE);
         NextCharter next = NextCharter.after(world.store, 1, NOW).standing(Set.of(World.hash(listed)));
         world.offer(Stubs.charter(next.charter().content(), ALICE, BOB));
 
-        Statement later = world.directive("web", 2, 2);
+        StatementDocument later = world.directive("web", 2, 2);
         world.say(later, ALICE);
         next.lists().forEach(list -> world.offer(new Item.OfRoot(list).toBytes()));
 

@@ -12,7 +12,7 @@ import network.mycelium.identity.core.Stubs;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Genesis;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.document.Tombstones;
 import network.mycelium.identity.core.signer.SignerChecks;
 import network.mycelium.identity.core.signer.SignerMemory;
@@ -41,8 +41,8 @@ final class SimulatedSigner {
         return new SignerChecks(store, SignerMemory.empty(), key);
     }
 
-    Document<Statement> draft(Register register, int generation, byte[] body, long expires) {
-        return Document.statement(Statement.of(
+    Document<StatementDocument> draft(Register register, int generation, byte[] body, long expires) {
+        return Document.statement(StatementDocument.of(
                         store.genesis().hash(),
                         register,
                         store.tip().version(),
@@ -54,17 +54,17 @@ final class SimulatedSigner {
                 .toBytes());
     }
 
-    Document<Statement> publish(String kind, String name, byte[] body, long expires) {
+    Document<StatementDocument> publish(String kind, String name, byte[] body, long expires) {
         return approve(draft(new Register(kind, name), 0, body, expires));
     }
 
-    Document<Statement> approve(Document<Statement> document) {
+    Document<StatementDocument> approve(Document<StatementDocument> document) {
         assertThat(checks().statement(document)).isEmpty();
         sign(document);
         return document;
     }
 
-    void sign(Document<Statement> document) {
+    void sign(Document<StatementDocument> document) {
         signed.add(Stubs.statement(document.content(), key));
         take(signed.getLast());
     }

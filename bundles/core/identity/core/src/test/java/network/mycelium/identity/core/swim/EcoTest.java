@@ -52,8 +52,8 @@ class EcoTest {
             long begin = simulation.nowMillis();
             victim.pause(9000);
             while (network.nodes.stream()
-                    .anyMatch(node ->
-                            node != victim && !ignored.contains(node) && node.sees(victim) == MemberState.ALIVE)) {
+                    .anyMatch(
+                            node -> node != victim && !ignored.contains(node) && node.sees(victim) == Liveness.ALIVE)) {
                 assertThat(simulation.nowMillis() - begin).isLessThan(9000);
                 simulation.run(Duration.ofMillis(50));
             }

@@ -32,7 +32,7 @@ class SlowMembersTest {
 
     private void recordSuspicions(long seed) {
         network.changes = node -> network.nodes.stream()
-                .filter(other -> node.sees(other) != MemberState.ALIVE)
+                .filter(other -> node.sees(other) != Liveness.ALIVE)
                 .forEach(other -> suspicions.add("seed %d: %d suspects %d at %d ms"
                         .formatted(seed, node.number, other.number, simulation.nowMillis())));
     }
@@ -53,7 +53,7 @@ class SlowMembersTest {
     private long powerCut(Node victim) {
         long begun = simulation.nowMillis();
         network.links.side(victim.number, 1);
-        while (network.nodes.getFirst().sees(victim) == MemberState.ALIVE) {
+        while (network.nodes.getFirst().sees(victim) == Liveness.ALIVE) {
             simulation.run(Duration.ofMillis(50));
         }
         return simulation.nowMillis() - begun;
@@ -130,7 +130,7 @@ class SlowMembersTest {
 
         slow.kill();
         simulation.run(Duration.ofMillis(500));
-        assertThat(watcher.sees(slow)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(watcher.sees(slow)).isEqualTo(Liveness.SUSPECTED);
         assertThat(watcher.swim.delay(slow.place)).isZero();
 
         simulation.run(Duration.ofSeconds(5));
@@ -158,7 +158,7 @@ class SlowMembersTest {
         slow.pause(30_000);
         watcher.apply((swim, now) -> swim.unlinked(slow.place, now));
         simulation.run(Duration.ofSeconds(29));
-        assertThat(watcher.sees(slow)).isEqualTo(MemberState.DEAD);
+        assertThat(watcher.sees(slow)).isEqualTo(Liveness.DEAD);
 
         watcher.apply((swim, now) -> swim.linked(slow.place, now));
         simulation.run(Duration.ofSeconds(10));

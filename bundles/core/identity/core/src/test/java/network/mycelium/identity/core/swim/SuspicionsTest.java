@@ -56,18 +56,18 @@ class SuspicionsTest {
         Suspicions all = suspicions();
         assertThat(all.watchers(11)).containsExactlyInAnyOrder(6L, 7L, 8L, 9L, 10L, 12L, 13L, 14L, 15L, 16L);
         all.take(by(6, 7, 8, 9, 10), from, 0);
-        assertThat(all.state(11)).isEqualTo(MemberState.ALIVE);
+        assertThat(all.state(11)).isEqualTo(Liveness.ALIVE);
         all.take(by(12), from, 1000);
-        assertThat(all.state(11)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(all.state(11)).isEqualTo(Liveness.SUSPECTED);
         all.look(9_999);
-        assertThat(all.state(11)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(all.state(11)).isEqualTo(Liveness.SUSPECTED);
         all.look(10_000);
-        assertThat(all.state(11)).isEqualTo(MemberState.RELEASED);
+        assertThat(all.state(11)).isEqualTo(Liveness.RELEASED);
         assertThat(all.look(11_999)).isFalse();
         assertThat(all.look(12_000)).isTrue();
-        assertThat(all.state(11)).isEqualTo(MemberState.DEAD);
+        assertThat(all.state(11)).isEqualTo(Liveness.DEAD);
         all.end(11);
-        assertThat(all.state(11)).isEqualTo(MemberState.ALIVE);
+        assertThat(all.state(11)).isEqualTo(Liveness.ALIVE);
     }
 
     @Test
@@ -119,9 +119,9 @@ class SuspicionsTest {
     void a_flood_of_confirmations_by_others_is_bounded_and_takes_no_watchers_place() {
         Suspicions all = suspicions();
         all.take(by(1, 2, 3, 4, 5, 17, 18, 19, 20, 21), from, 0);
-        assertThat(all.state(11)).isEqualTo(MemberState.ALIVE);
+        assertThat(all.state(11)).isEqualTo(Liveness.ALIVE);
         all.take(by(6, 7, 8, 9, 10, 12), from, 0);
-        assertThat(all.state(11)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(all.state(11)).isEqualTo(Liveness.SUSPECTED);
     }
 
     @Test
@@ -130,6 +130,6 @@ class SuspicionsTest {
         all.take(by(6, 7, 8, 9, 10, 12), from, 0);
         all.excuse(5000);
         all.look(14_000);
-        assertThat(all.state(11)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(all.state(11)).isEqualTo(Liveness.SUSPECTED);
     }
 }

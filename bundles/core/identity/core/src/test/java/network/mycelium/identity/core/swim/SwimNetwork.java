@@ -234,13 +234,13 @@ final class SwimNetwork {
         }
 
         /// How many members it takes for what.
-        Map<MemberState, Long> count() {
+        Map<Liveness, Long> count() {
             return swim.members().stream()
                     .collect(Collectors.groupingBy(
                             alive -> swim.state(alive.place(), simulation.nowMillis()), Collectors.counting()));
         }
 
-        MemberState sees(Node other) {
+        Liveness sees(Node other) {
             return swim.state(other.place, simulation.nowMillis());
         }
     }

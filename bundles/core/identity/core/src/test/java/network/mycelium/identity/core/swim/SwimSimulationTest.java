@@ -31,7 +31,7 @@ class SwimSimulationTest {
         return network;
     }
 
-    private static long seeing(SwimNetwork network, Node what, MemberState state) {
+    private static long seeing(SwimNetwork network, Node what, Liveness state) {
         return network.nodes.stream()
                 .filter(node -> node != what && node.running && node.sees(what) == state)
                 .count();
@@ -77,17 +77,17 @@ class SwimSimulationTest {
         Node victim = network.nodes.get(3);
         victim.kill();
         network.simulation.run(Duration.ofSeconds(3));
-        assertThat(seeing(network, victim, MemberState.SUSPECTED)).isEqualTo(299);
+        assertThat(seeing(network, victim, Liveness.SUSPECTED)).isEqualTo(299);
         network.simulation.run(Duration.ofSeconds(8));
-        assertThat(seeing(network, victim, MemberState.RELEASED)).isEqualTo(299);
+        assertThat(seeing(network, victim, Liveness.RELEASED)).isEqualTo(299);
         network.simulation.run(Duration.ofSeconds(4));
-        assertThat(seeing(network, victim, MemberState.DEAD)).isEqualTo(299);
+        assertThat(seeing(network, victim, Liveness.DEAD)).isEqualTo(299);
 
         victim.start();
         victim.dial(network.nodes.get(100));
         network.simulation.run(Duration.ofSeconds(10));
-        assertThat(seeing(network, victim, MemberState.ALIVE)).isEqualTo(299);
-        assertThat(victim.count()).containsExactly(Map.entry(MemberState.ALIVE, 300L));
+        assertThat(seeing(network, victim, Liveness.ALIVE)).isEqualTo(299);
+        assertThat(victim.count()).containsExactly(Map.entry(Liveness.ALIVE, 300L));
     }
 
     @Test
@@ -113,7 +113,7 @@ class SwimSimulationTest {
         simulation.run(Duration.ofSeconds(20));
         assertThat(deaths(network)).isZero();
         for (Node node : network.nodes) {
-            assertThat(node.count()).containsOnlyKeys(MemberState.ALIVE);
+            assertThat(node.count()).containsOnlyKeys(Liveness.ALIVE);
         }
     }
 
@@ -143,7 +143,7 @@ class SwimSimulationTest {
         }
         network.simulation.run(Duration.ofSeconds(60));
         for (Node node : network.nodes) {
-            assertThat(network.nodes.stream().filter(other -> node.sees(other) == MemberState.ALIVE))
+            assertThat(network.nodes.stream().filter(other -> node.sees(other) == Liveness.ALIVE))
                     .hasSize(100);
         }
         for (Node node : network.nodes) {
@@ -151,7 +151,7 @@ class SwimSimulationTest {
         }
         network.simulation.run(Duration.ofSeconds(30));
         for (Node node : network.nodes) {
-            assertThat(node.count()).containsExactly(Map.entry(MemberState.ALIVE, 200L));
+            assertThat(node.count()).containsExactly(Map.entry(Liveness.ALIVE, 200L));
         }
     }
 

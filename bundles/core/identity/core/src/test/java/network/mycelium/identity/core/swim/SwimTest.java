@@ -57,7 +57,7 @@ class SwimTest {
         to.apply((swim, now) -> swim.receive(from.place, new Message.News(alive, suspected), now));
     }
 
-    private static MemberState worst(SwimNetwork network, Node of) {
+    private static Liveness worst(SwimNetwork network, Node of) {
         return network.nodes.stream()
                 .filter(node -> node != of && node.running)
                 .map(node -> node.sees(of))
@@ -73,7 +73,7 @@ class SwimTest {
         }
         pass(5);
         for (Node node : network.nodes) {
-            assertThat(node.count()).containsExactly(Map.entry(MemberState.ALIVE, 30L));
+            assertThat(node.count()).containsExactly(Map.entry(Liveness.ALIVE, 30L));
             assertThat(node.swim.wanted()).hasSizeBetween(13, 13);
         }
     }
@@ -92,11 +92,11 @@ class SwimTest {
         neighbours.forEach(node -> node.apply((swim, now) -> swim.linked(frozen.place, now)));
 
         for (int second = 0; second < 5; second++) {
-            assertThat(neighbours).noneMatch(node -> node.sees(frozen) == MemberState.ALIVE);
+            assertThat(neighbours).noneMatch(node -> node.sees(frozen) == Liveness.ALIVE);
             pass(1);
         }
         pass(15);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.ALIVE);
     }
 
     @Test
@@ -115,7 +115,7 @@ class SwimTest {
         }
         pass(1);
 
-        assertThat(alone.count()).containsEntry(MemberState.ALIVE, 1L);
+        assertThat(alone.count()).containsEntry(Liveness.ALIVE, 1L);
     }
 
     @Test
@@ -124,13 +124,13 @@ class SwimTest {
         network.nodes.forEach(node -> node.apply((swim, now) -> swim.retime(Timing.of(2000, 5, 2000), now)));
         Node frozen = network.nodes.get(2);
         pass(30);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.ALIVE);
 
         frozen.pause(60_000);
         pass(7);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.ALIVE);
         pass(7);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.DEAD);
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.DEAD);
     }
 
     @Test
@@ -145,12 +145,12 @@ class SwimTest {
         Node frozen = network.nodes.get(2);
         frozen.pause(8000);
         pass(2);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.ALIVE);
         pass(3);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.SUSPECTED);
         pass(4);
-        assertThat(worst(network, frozen)).isEqualTo(MemberState.ALIVE);
-        assertThat(frozen.count()).containsExactly(Map.entry(MemberState.ALIVE, 5L));
+        assertThat(worst(network, frozen)).isEqualTo(Liveness.ALIVE);
+        assertThat(frozen.count()).containsExactly(Map.entry(Liveness.ALIVE, 5L));
     }
 
     @Test
@@ -162,8 +162,8 @@ class SwimTest {
         links.cut(other.number, one.number);
         for (int i = 0; i < 60; i++) {
             pass(1);
-            assertThat(worst(network, one)).isEqualTo(MemberState.ALIVE);
-            assertThat(worst(network, other)).isEqualTo(MemberState.ALIVE);
+            assertThat(worst(network, one)).isEqualTo(Liveness.ALIVE);
+            assertThat(worst(network, other)).isEqualTo(Liveness.ALIVE);
         }
     }
 
@@ -179,7 +179,7 @@ class SwimTest {
             }
             simulation.run(Duration.ofMillis(100));
         }
-        assertThat(worst(network, dead)).isEqualTo(MemberState.DEAD);
+        assertThat(worst(network, dead)).isEqualTo(Liveness.DEAD);
     }
 
     @Test
@@ -188,8 +188,8 @@ class SwimTest {
         Node alone = network.nodes.get(3);
         network.links.side(alone.number, 1);
         pass(10);
-        assertThat(alone.count()).containsEntry(MemberState.ALIVE, 1L);
-        assertThat(worst(network, alone)).isEqualTo(MemberState.SUSPECTED);
+        assertThat(alone.count()).containsEntry(Liveness.ALIVE, 1L);
+        assertThat(worst(network, alone)).isEqualTo(Liveness.SUSPECTED);
     }
 
     @Test
@@ -202,7 +202,7 @@ class SwimTest {
                 tell(liars.getFirst(), to, List.of(), List.of(suspicion(victim, liars)));
             }
             pass(1);
-            assertThat(worst(network, victim)).isEqualTo(MemberState.ALIVE);
+            assertThat(worst(network, victim)).isEqualTo(Liveness.ALIVE);
         }
         // It answers now and then, however often it is accused.
         assertThat(victim.swim.member(victim.place).orElseThrow().version().incarnation())
@@ -234,10 +234,10 @@ class SwimTest {
         Suspicion genuine = suspicion(victim, network.nodes.subList(1, 8));
         Map<Long, byte[]> forged = new HashMap<>(genuine.confirmations());
         forged.replaceAll((by, signature) -> new byte[8]);
-        for (int i = 0; i < Intake.MAX_FORGED; i++) {
+        for (int i = 0; i < UpdateFilter.MAX_FORGED; i++) {
             tell(liar, listener, List.of(), List.of(new Suspicion(victim.place, genuine.version(), forged)));
         }
-        assertThat(listener.sees(victim)).isEqualTo(MemberState.ALIVE);
+        assertThat(listener.sees(victim)).isEqualTo(Liveness.ALIVE);
         tell(liar, listener, List.of(word(liar, new Version(9, 9), new byte[3])), List.of());
         assertThat(listener.swim.member(liar.place).orElseThrow().version()).isNotEqualTo(new Version(9, 9));
     }
@@ -252,7 +252,7 @@ class SwimTest {
             tell(hostile, listener, List.of(word(hostile, new Version(1, i), new byte[] {2})), List.of());
             taken += listener.swim.member(hostile.place).orElseThrow().version().incarnation() == i ? 1 : 0;
         }
-        assertThat(taken).isBetween(1, Intake.BURST);
+        assertThat(taken).isBetween(1, UpdateFilter.BURST);
     }
 
     @Test
@@ -286,7 +286,7 @@ class SwimTest {
         pass(15);
         for (Node node : network.nodes.subList(1, 8)) {
             tell(network.nodes.get(node.number == 1 ? 2 : 1), node, List.of(recorded), List.of());
-            assertThat(node.sees(victim)).isEqualTo(MemberState.DEAD);
+            assertThat(node.sees(victim)).isEqualTo(Liveness.DEAD);
         }
     }
 
@@ -299,7 +299,7 @@ class SwimTest {
                 living.place, living.swim.member(living.place).orElseThrow().version());
         restarted.dial(living);
         pass(2);
-        assertThat(restarted.sees(living)).isEqualTo(MemberState.ALIVE);
+        assertThat(restarted.sees(living)).isEqualTo(Liveness.ALIVE);
     }
 
     @Test
@@ -309,7 +309,7 @@ class SwimTest {
         Node late = network.nodes.get(1);
         listener.expelled.add(late.place);
         listener.apply((swim, now) -> swim.forget(late.place, now));
-        assertThat(listener.sees(late)).isEqualTo(MemberState.DEAD);
+        assertThat(listener.sees(late)).isEqualTo(Liveness.DEAD);
         Node friend = network.nodes.get(2);
         Alive word = word(late, new Version(4, 1), new byte[] {4});
         tell(late, friend, List.of(word), List.of());

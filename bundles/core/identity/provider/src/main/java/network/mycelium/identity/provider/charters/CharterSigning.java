@@ -23,7 +23,7 @@ import network.mycelium.identity.core.document.RootList;
 import network.mycelium.identity.core.document.Rule;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.store.DocumentStore;
@@ -219,7 +219,7 @@ public final class CharterSigning {
     }
 
     private boolean isKept(Held held, Keep keep) {
-        if (held.statement().member().filter(Member::revoked).isPresent()) {
+        if (held.statement().member().filter(MemberBody::revoked).isPresent()) {
             return false;
         }
         if (keep.only() != null) {

@@ -10,7 +10,7 @@ import network.mycelium.identity.NetworkIdentity;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.StatementDescriber;
 import network.mycelium.identity.core.member.Exclusion;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.seed.SeedPlaces;
 import network.mycelium.libp2p.PeerId;
 import org.osgi.service.component.annotations.Activate;
@@ -31,7 +31,7 @@ public final class MemberStatementDescriber implements StatementDescriber {
     public Optional<List<String>> describe(Statement statement) {
         return switch (statement.kind()) {
             case Exclusion.KIND -> Optional.of(exclusion(statement));
-            case Member.KIND, MemberDecisions.ADMISSION -> Optional.of(certificate(statement));
+            case MemberBody.KIND, MemberDecisions.ADMISSION -> Optional.of(certificate(statement));
             case SeedPlaces.KIND ->
                 Optional.of(SeedPlaces.parse(statement.body()).places().stream()
                         .map(URI::toString)
@@ -58,7 +58,7 @@ public final class MemberStatementDescriber implements StatementDescriber {
     }
 
     private List<String> certificate(Statement statement) {
-        Member member = Member.parse(statement.key(), statement.body());
+        MemberBody member = MemberBody.parse(statement.key(), statement.body());
         if (member.revoked()) {
             return List.of("revoke " + name(statement.key()));
         }

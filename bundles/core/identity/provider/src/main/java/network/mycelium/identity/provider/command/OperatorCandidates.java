@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import network.mycelium.identity.Charters;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.member.Access;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.node.health.HealthCheck.Problem;
 
 /// Members who joined by `network invite --access full`. Only a charter makes an operator, so they have standard access
@@ -23,10 +23,10 @@ final class OperatorCandidates {
                 .flatMap(charter -> charter.operators().stream())
                 .map(Charters.Operator::name)
                 .collect(Collectors.toSet());
-        return statements.of(Member.KIND).stream()
-                .map(statement -> Member.parse(statement.key(), statement.body()))
+        return statements.of(MemberBody.KIND).stream()
+                .map(statement -> MemberBody.parse(statement.key(), statement.body()))
                 .filter(member -> member.access() == Access.FULL && !member.revoked())
-                .map(Member::name)
+                .map(MemberBody::name)
                 .filter(name -> !appointed.contains(name))
                 .map(name -> new Problem(
                         "%s was invited with full access, and has standard access until the charter names it"

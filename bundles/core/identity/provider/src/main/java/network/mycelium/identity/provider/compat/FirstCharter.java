@@ -20,10 +20,10 @@ import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Access;
 import network.mycelium.identity.core.member.Label;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.signer.NextCharter;
 import network.mycelium.identity.core.store.DocumentStore;
 import network.mycelium.identity.core.store.Outcome;
@@ -57,7 +57,7 @@ final class FirstCharter {
     private final long now;
     private final List<String> codes = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
-    private final List<Document<Statement>> statements = new ArrayList<>();
+    private final List<Document<StatementDocument>> statements = new ArrayList<>();
     private final Document<Genesis> genesis;
 
     /// @param signer the founder
@@ -160,7 +160,7 @@ final class FirstCharter {
         terms.labels().forEach((name, value) -> named.put(name.isEmpty() ? "_" : printable(name), printable(value)));
         List<Label> labels = new ArrayList<>();
         named.forEach((name, value) -> labels.add(new Label(name, value)));
-        Supplier<byte[]> body = () -> new Member(
+        Supplier<byte[]> body = () -> new MemberBody(
                         id.equals(peer) ? 1 : 2,
                         revoked,
                         revoked ? Optional.empty() : key(peer),
@@ -169,7 +169,7 @@ final class FirstCharter {
                         roles,
                         labels)
                 .toBytes();
-        while (body.get().length > Member.MAX_BODY) {
+        while (body.get().length > MemberBody.MAX_BODY) {
             String what = labels.isEmpty()
                     ? "role " + roles.removeLast()
                     : "label " + labels.removeLast().name();
@@ -219,7 +219,7 @@ final class FirstCharter {
 
     private void add(Register register, long sequence, long said, long expires, byte[] body) {
         try {
-            statements.add(Document.statement(Statement.of(
+            statements.add(Document.statement(StatementDocument.of(
                             genesis.hash(),
                             register,
                             0,
@@ -248,7 +248,7 @@ final class FirstCharter {
         }
         store.offer(new Item.OfCharter(Signed.of(charter.bytes(), signatures)).toBytes(), Sender.DISK, now);
         next.lists().forEach(list -> store.offer(new Item.OfRoot(list).toBytes(), Sender.DISK, now));
-        for (Document<Statement> statement : statements) {
+        for (Document<StatementDocument> statement : statements) {
             var signed = Signed.of(statement.bytes(), List.of(signer.sign(SigningInput.STATEMENT, statement.hash())));
             Outcome outcome = store.offer(new Item.OfStatement(signed).toBytes(), Sender.DISK, now);
             if (store.holding().holds(statement.content().register()).isEmpty()) {

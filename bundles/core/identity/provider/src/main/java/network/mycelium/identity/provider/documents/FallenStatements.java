@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.Limits;
@@ -28,7 +28,7 @@ public final class FallenStatements {
 
     /// @param fell when, in milliseconds
     /// @param signers who counted
-    public record Fallen(long fell, Document<Statement> document, List<Key> signers) {}
+    public record Fallen(long fell, Document<StatementDocument> document, List<Key> signers) {}
 
     private static final int MAX_SIZE = 256 << 10;
 

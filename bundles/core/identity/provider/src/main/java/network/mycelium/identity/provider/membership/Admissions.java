@@ -9,7 +9,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.MemberDecisions;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.provider.audit.AuditLog;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.libp2p.PeerId;
@@ -57,7 +57,7 @@ final class Admissions {
 
     private boolean certify(Statement admission) {
         try {
-            Member terms = Member.parse(admission.key(), admission.body());
+            MemberBody terms = MemberBody.parse(admission.key(), admission.body());
             certificates.admit(PeerId.parse(admission.key()), terms.name(), CertificateTerms.of(terms));
             audit.append(clock.instant(), "admit", "%s as %s, by a decision".formatted(admission.key(), terms.name()));
             return true;

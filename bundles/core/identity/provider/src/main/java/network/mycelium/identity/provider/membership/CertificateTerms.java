@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.mycelium.identity.core.member.Label;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.view.MemberNames;
 import network.mycelium.node.command.Access;
@@ -34,18 +34,18 @@ public record CertificateTerms(Access access, List<String> roles, Map<String, St
         }
     }
 
-    static CertificateTerms of(Member member) {
+    static CertificateTerms of(MemberBody member) {
         Map<String, String> labels = new TreeMap<>();
         member.labels().forEach(label -> labels.put(label.name(), label.value()));
         return new CertificateTerms(Access.valueOf(member.access().name()), member.roles(), labels);
     }
 
     /// @throws IllegalArgumentException if nobody may be called that
-    public Member certificate(int generation, Key key, String name) {
+    public MemberBody certificate(int generation, Key key, String name) {
         MemberNames.objection(name).ifPresent(objection -> {
             throw new IllegalArgumentException(objection);
         });
-        return new Member(
+        return new MemberBody(
                 generation,
                 false,
                 java.util.Optional.of(key),

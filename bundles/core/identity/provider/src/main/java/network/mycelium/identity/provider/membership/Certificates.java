@@ -9,11 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
+import network.mycelium.identity.Member;
 import network.mycelium.identity.MemberStatus;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.signer.SignerMemory;
 import network.mycelium.identity.core.state.Held;
@@ -58,7 +60,7 @@ public final class Certificates {
                         Kind.NOT_FOUND,
                         documents
                                 .view(view -> view.member(peer))
-                                .filter(network.mycelium.identity.Member::revoked)
+                                .filter(Member::revoked)
                                 .map(member -> "Member %s is already revoked; `network readmit` gives it a new key."
                                         .formatted(member.name()))
                                 .orElse(peer + " has no certificate; `network members` lists the members.")));
@@ -99,7 +101,7 @@ public final class Certificates {
         if (objection.isPresent()) {
             throw new IdentityException(Kind.DENIED, objection.get());
         }
-        List<network.mycelium.identity.Member> all = documents.view(MemberView::statuses).stream()
+        List<Member> all = documents.view(MemberView::statuses).stream()
                 .map(MemberStatus::member)
                 .toList();
         if (MemberNames.isTaken(name, peer, all)) {
@@ -108,19 +110,19 @@ public final class Certificates {
         }
     }
 
-    private Statement certify(String id, Member member) throws IdentityException {
+    private Statement certify(String id, MemberBody member) throws IdentityException {
         return statements.publish(Register.member(id), member.toBytes(), member.revoked() ? FOREVER : LIFE, "");
     }
 
     /// Takes a membership back.
     public void revoke(PeerId peer) throws IdentityException {
         MemberState state = known(peer);
-        Member before = state.member();
+        MemberBody before = state.member();
         remember(keys(state));
         // What it was stays in it, for who readmits it.
         certify(
                 state.id(),
-                new Member(
+                new MemberBody(
                         before.generation(),
                         true,
                         Optional.empty(),
@@ -167,10 +169,10 @@ public final class Certificates {
 
     /// A member that was revoked is one again, with another key.
     public Statement readmit(PeerId id, PeerId next) throws IdentityException {
-        Member before = documents
+        MemberBody before = documents
                 .read(holding -> holding.holds(Register.member(id.toString())).map(Held::statement))
-                .flatMap(network.mycelium.identity.core.document.Statement::member)
-                .filter(Member::revoked)
+                .flatMap(StatementDocument::member)
+                .filter(MemberBody::revoked)
                 .orElseThrow(() -> new IdentityException(Kind.NOT_FOUND, "%s is not a revoked member.".formatted(id)));
         Key key = freshFor(next);
         String name = before.name().isEmpty() ? "member-" + id.brief() : before.name();
@@ -207,9 +209,9 @@ public final class Certificates {
     /// The certificate that a ticket would give to a member that joins again, if it differs from the present one.
     ///
     /// @param left whether the member is known to have left. If not, a recovered member keeps its terms
-    public Optional<Member> changedBy(PeerId peer, String name, CertificateTerms terms, boolean left)
+    public Optional<MemberBody> changedBy(PeerId peer, String name, CertificateTerms terms, boolean left)
             throws IdentityException {
-        Member present = state(peer).map(MemberState::member).orElse(null);
+        MemberBody present = state(peer).map(MemberState::member).orElse(null);
         if (present == null
                 || present.generation() > 1 && !left
                 || documents.read(holding -> holding.isOperator(Key.of(peer)))) {
@@ -225,7 +227,7 @@ public final class Certificates {
     }
 
     /// Replaces a member's certificate by one of the same generation.
-    public void replace(PeerId peer, Member certificate) throws IdentityException {
+    public void replace(PeerId peer, MemberBody certificate) throws IdentityException {
         certify(known(peer).id(), certificate);
     }
 
@@ -260,7 +262,7 @@ public final class Certificates {
     }
 
     private Statement reissue(MemberState state, CertificateTerms terms, String name) throws IdentityException {
-        Member present = state.member();
+        MemberBody present = state.member();
         return certify(
                 state.id(),
                 terms.certificate(present.generation(), present.firstKey().orElseThrow(), name));

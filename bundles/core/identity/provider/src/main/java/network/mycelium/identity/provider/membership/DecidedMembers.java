@@ -9,7 +9,7 @@ import network.mycelium.identity.MemberDecisions;
 import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.member.Exclusion;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
@@ -70,7 +70,7 @@ public final class DecidedMembers implements MemberDecisions {
                             + " charter add NAME`.");
         }
         certificates.checkAdmissible(peer, name);
-        Member certificate;
+        MemberBody certificate;
         try {
             certificate = new CertificateTerms(access, roles, labels).certificate(1, Key.of(peer), name);
         } catch (IllegalArgumentException e) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.NetworkIdentity.Invitation;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.wire.Key;
 import network.mycelium.identity.provider.audit.AuditLog;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
@@ -139,7 +139,7 @@ public final class Invitations implements JoinProtocol.Issuer {
         sync.await(SYNC_TIMEOUT);
         // The node left, missed the answer, or has the place of a lost key. It takes a use only if its terms change.
         boolean again = documents.view(view -> view.isMember(peer));
-        Optional<Member> changed =
+        Optional<MemberBody> changed =
                 again ? certificates.changedBy(peer, name, ticket.terms(), presence.hasLeft(peer)) : Optional.empty();
         if (!again || changed.isPresent()) {
             tickets.checkUses(ticket);

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.mycelium.identity.JoinRelay;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.verify.Sender;
 import network.mycelium.identity.core.wire.MalformedDocument;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
@@ -282,7 +282,9 @@ public final class MembershipProof implements Admission, ProtocolHandler {
         try {
             return !told.items().isEmpty()
                             && Item.parse(told.items().getFirst()) instanceof Item.OfStatement(Signed signed)
-                    ? Optional.of(Statement.parse(signed.document()).register().key())
+                    ? Optional.of(StatementDocument.parse(signed.document())
+                            .register()
+                            .key())
                     : Optional.empty();
         } catch (MalformedDocument e) {
             return Optional.empty();

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
-import network.mycelium.identity.core.swim.MemberState;
+import network.mycelium.identity.core.swim.Liveness;
 import network.mycelium.identity.core.swim.Output;
 import network.mycelium.identity.core.swim.Swim;
 import network.mycelium.identity.core.swim.Timing;
@@ -263,7 +263,7 @@ final class SwimDriver implements SwimStreams.Listener, Output, AutoCloseable {
             for (Alive word : swim.members()) {
                 PeerId peer = roster.places().get(word.place());
                 if (peer != null) {
-                    memberTombstones.note(peer, word.version(), swim.state(word.place(), now) == MemberState.DEAD);
+                    memberTombstones.note(peer, word.version(), swim.state(word.place(), now) == Liveness.DEAD);
                 }
             }
         }

@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import network.mycelium.identity.Presence;
-import network.mycelium.identity.core.swim.MemberState;
+import network.mycelium.identity.core.swim.Liveness;
 import network.mycelium.identity.core.swim.Swim;
 import network.mycelium.identity.core.swim.message.Alive;
 import network.mycelium.identity.core.swim.message.RingPosition;
@@ -178,7 +178,7 @@ public final class SwimPresence implements Presence, AutoCloseable {
         List<Living> living = new ArrayList<>();
         for (Alive word : swim.members()) {
             PeerId peer = places.get(word.place());
-            if (peer != null && !peer.equals(host.id()) && swim.state(word.place(), now) == MemberState.ALIVE) {
+            if (peer != null && !peer.equals(host.id()) && swim.state(word.place(), now) == Liveness.ALIVE) {
                 living.add(new Living(peer, word, swim.silence(word.place(), now)));
             }
         }

@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.QuorumEngine;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.Statements;
 import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.wire.Key;
@@ -60,13 +61,12 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public network.mycelium.identity.Statement publish(String kind, String key, byte[] body, Duration life)
-            throws IdentityException {
+    public Statement publish(String kind, String key, byte[] body, Duration life) throws IdentityException {
         return signer.publish(said(kind, key), body, life, "say");
     }
 
     private static Register said(String kind, String key) throws IdentityException {
-        if (kind.equals(Member.KIND) || kind.equals(Renewal.KIND)) {
+        if (kind.equals(MemberBody.KIND) || kind.equals(Renewal.KIND)) {
             throw new IdentityException(
                     Kind.INVALID, "Certificates are issued by `network invite` and `network readmit`.");
         }
@@ -74,8 +74,7 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public network.mycelium.identity.Statement publish(
-            String kind, String key, byte[] body, Duration life, Optional<network.mycelium.identity.Statement> read)
+    public Statement publish(String kind, String key, byte[] body, Duration life, Optional<Statement> read)
             throws IdentityException {
         return signer.publish(
                 said(kind, key),
@@ -86,12 +85,12 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public network.mycelium.identity.Statement approve(String kind, String key) throws IdentityException {
+    public Statement approve(String kind, String key) throws IdentityException {
         return approve(kind, key, "");
     }
 
     @Override
-    public network.mycelium.identity.Statement approve(String kind, String key, String id) throws IdentityException {
+    public Statement approve(String kind, String key, String id) throws IdentityException {
         sync.await();
         var register = new Register(kind, key);
         QuorumEngine engine = engines.get();
@@ -124,8 +123,7 @@ public final class NetworkStatements implements Statements {
     }
 
     /// Where validators vote in one order, nobody signs before that is over.
-    private network.mycelium.identity.Statement vote(QuorumEngine engine, Register register, String id)
-            throws IdentityException {
+    private Statement vote(QuorumEngine engine, Register register, String id) throws IdentityException {
         Held proposal = unfinished().held().stream()
                 .filter(p -> p.statement().register().equals(register))
                 .filter(p -> p.document().hash().toString().startsWith(id))
@@ -141,7 +139,7 @@ public final class NetworkStatements implements Statements {
     @Override
     public boolean waits(String kind, String key) {
         var register = new Register(kind, key);
-        Statement asked = signer.voted(register);
+        StatementDocument asked = signer.voted(register);
         boolean isAsked = asked != null
                 && !unfinished().isRefused(Document.statement(asked.toBytes()))
                 && documents.read(holding -> holding.holds(register)
@@ -174,10 +172,10 @@ public final class NetworkStatements implements Statements {
     ///
     /// @throws IdentityException NOT_FOUND if no such thing was said
     @Override
-    public network.mycelium.identity.Statement endorse(String kind, String key) throws IdentityException {
+    public Statement endorse(String kind, String key) throws IdentityException {
         sync.await();
         var register = new Register(kind, key);
-        Document<Statement> said = documents
+        Document<StatementDocument> said = documents
                 .read(holding -> holding.holds(register).map(Held::document))
                 .or(() -> documents.fallen().stream()
                         .map(FallenStatements.Fallen::document)
@@ -188,7 +186,7 @@ public final class NetworkStatements implements Statements {
                         ("No statement for the %s %s is in effect or invalidated; `network fallen` lists the"
                                         + " invalidated ones.")
                                 .formatted(kind, key)));
-        Statement statement = said.content();
+        StatementDocument statement = said.content();
         policy.checkMaySign(kind);
         boolean counts = documents.read(holding -> holding.charter()
                         .operator(self)
@@ -207,17 +205,17 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public List<network.mycelium.identity.Statement> of(String kind) {
+    public List<Statement> of(String kind) {
         return documents.of(kind);
     }
 
     @Override
-    public Optional<network.mycelium.identity.Statement> find(String kind, String key) {
+    public Optional<Statement> find(String kind, String key) {
         return documents.find(new Register(kind, key));
     }
 
     @Override
-    public List<network.mycelium.identity.Statement> proposals() {
+    public List<Statement> proposals() {
         return unfinished().held().stream().map(MemberView::statement).toList();
     }
 
@@ -231,15 +229,15 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public List<network.mycelium.identity.Statement> fallen() {
+    public List<Statement> fallen() {
         return documents.fallen().stream()
                 .map(f -> MemberView.statement(new Held(f.document(), Set.copyOf(f.signers()), Set.of(), Set.of())))
                 .toList();
     }
 
     @Override
-    public List<network.mycelium.identity.Statement> signedBy(PeerId signer) {
-        List<network.mycelium.identity.Statement> all = new ArrayList<>(documents.read(
+    public List<Statement> signedBy(PeerId signer) {
+        List<Statement> all = new ArrayList<>(documents.read(
                 holding -> holding.all().stream().map(MemberView::statement).toList()));
         all.addAll(fallen());
         all.removeIf(statement ->
@@ -266,11 +264,11 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public List<network.mycelium.identity.Statement> take(byte[] exported) throws IdentityException {
-        List<network.mycelium.identity.Statement> all = new ArrayList<>();
+    public List<Statement> take(byte[] exported) throws IdentityException {
+        List<Statement> all = new ArrayList<>();
         for (Item item : documents.takeExported(exported)) {
             if (item instanceof Item.OfStatement(Signed signed)) {
-                Document<Statement> document = Document.statement(signed.document());
+                Document<StatementDocument> document = Document.statement(signed.document());
                 documents
                         .read(holding ->
                                 StatementStanding.find(holding, document).map(MemberView::statement))
@@ -281,7 +279,7 @@ public final class NetworkStatements implements Statements {
     }
 
     @Override
-    public AutoCloseable listen(Consumer<network.mycelium.identity.Statement> listener) {
+    public AutoCloseable listen(Consumer<Statement> listener) {
         return documents.announcements().listen(listener);
     }
 }

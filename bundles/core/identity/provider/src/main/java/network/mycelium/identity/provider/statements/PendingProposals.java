@@ -7,7 +7,7 @@ import network.mycelium.identity.QuorumEngine;
 import network.mycelium.identity.Statements.Proposal;
 import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.wire.Key;
@@ -24,13 +24,13 @@ record PendingProposals(NetworkDocuments documents, Optional<QuorumEngine> engin
                 .toList();
     }
 
-    boolean isRefused(Document<Statement> document) {
+    boolean isRefused(Document<StatementDocument> document) {
         return engine.filter(votes -> votes.isRefused(document.hash().toString()))
                 .isPresent();
     }
 
     /// @param objections why this node would not sign a statement
-    List<Proposal> describe(Key self, Function<Document<Statement>, List<String>> objections) {
+    List<Proposal> describe(Key self, Function<Document<StatementDocument>, List<String>> objections) {
         Charter charter = documents.read(Holding::charter);
         return held().stream()
                 .map(held -> describe(held, charter, self, objections.apply(held.document())))

@@ -7,10 +7,11 @@ import java.util.Optional;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.Quorum;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Charter;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.provider.documents.NetworkDocuments;
 import network.mycelium.identity.provider.keys.NodeSigner;
@@ -69,7 +70,7 @@ public final class QuorumDocuments implements Quorum {
 
     @Override
     public Optional<byte[]> reissued(byte[] document) throws IdentityException {
-        Statement old = parse(document).content();
+        StatementDocument old = parse(document).content();
         long sequence = policy.checked(checks -> checks.sequence(old.register(), 0));
         return documents.read(holding -> {
             int present = holding.charter().version();
@@ -84,7 +85,7 @@ public final class QuorumDocuments implements Quorum {
                 return Optional.empty();
             }
 
-            return Optional.of(Statement.of(
+            return Optional.of(StatementDocument.of(
                             old.network(),
                             old.register(),
                             present,
@@ -102,7 +103,7 @@ public final class QuorumDocuments implements Quorum {
         return policy.objections(parse(document));
     }
 
-    private static Document<Statement> parse(byte[] document) throws IdentityException {
+    private static Document<StatementDocument> parse(byte[] document) throws IdentityException {
         try {
             return Document.statement(document);
         } catch (IllegalArgumentException e) {
@@ -111,7 +112,7 @@ public final class QuorumDocuments implements Quorum {
     }
 
     @Override
-    public network.mycelium.identity.Statement sign(byte[] document) throws IdentityException {
+    public Statement sign(byte[] document) throws IdentityException {
         return signer.signDecided(parse(document));
     }
 }

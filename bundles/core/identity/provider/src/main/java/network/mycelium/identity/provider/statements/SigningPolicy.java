@@ -7,7 +7,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.signer.SignerChecks;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.state.Limits;
@@ -45,7 +45,7 @@ public final class SigningPolicy {
     }
 
     /// Why this node would not sign a statement; empty if it would.
-    List<String> objections(Document<Statement> document) {
+    List<String> objections(Document<StatementDocument> document) {
         return checked(checks -> checks.statement(document));
     }
 
@@ -86,7 +86,7 @@ public final class SigningPolicy {
         }
     }
 
-    void checkOnce(Statement statement) throws IdentityException {
+    void checkOnce(StatementDocument statement) throws IdentityException {
         boolean once = documents.read(
                 holding -> holding.charter().rule(statement.kind()).once());
         if (once && (statement.expires() == 0 || statement.expires() > clock.millis() + Limits.ONCE_LIFETIME)) {

@@ -16,7 +16,7 @@ import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.store.Compactor;
 import network.mycelium.identity.core.store.Compactor.Draft;
@@ -90,7 +90,7 @@ public final class StatementCompaction {
 
     /// Co-signs and proposes the compactions that take several signatures.
     void changed() throws IdentityException {
-        for (Document<Statement> proposal : ask(Compactor::signable)) {
+        for (Document<StatementDocument> proposal : ask(Compactor::signable)) {
             sign(proposal);
         }
         if (changes++ % LOOK_EVERY == 0) {
@@ -115,7 +115,7 @@ public final class StatementCompaction {
     }
 
     /// Refuses a signature that would be void, or that would make nodes of format 2 judge differently.
-    void check(Document<Statement> document) throws IdentityException {
+    void check(Document<StatementDocument> document) throws IdentityException {
         Register register = document.content().register();
         if (register.kind().equals(Compaction.KIND)) {
             throw new IdentityException(
@@ -173,7 +173,7 @@ public final class StatementCompaction {
                 peers.alive().stream().map(Key::of).filter(signers::contains).count();
     }
 
-    private void sign(Document<Statement> document) throws IdentityException {
+    private void sign(Document<StatementDocument> document) throws IdentityException {
         byte[] item = new Item.OfStatement(
                         Signed.of(document.bytes(), List.of(signer.sign(SigningInput.STATEMENT, document.hash()))))
                 .toBytes();

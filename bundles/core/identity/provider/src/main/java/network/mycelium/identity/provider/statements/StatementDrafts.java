@@ -8,10 +8,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Register;
-import network.mycelium.identity.core.document.Statement;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.document.StatementDocument;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Limits;
@@ -24,14 +25,10 @@ record StatementDrafts(NetworkDocuments documents, SigningPolicy policy, Instant
     static final Duration FOREVER = Duration.ofDays(50 * 365);
 
     /// A statement, and the reasons why this node may not sign it.
-    record Draft(Document<Statement> document, List<String> objections) {}
+    record Draft(Document<StatementDocument> document, List<String> objections) {}
 
     /// Drafts and checks under one lock, because another statement may arrive at any time.
-    Draft draft(
-            Register register,
-            byte[] body,
-            Duration life,
-            Predicate<Optional<network.mycelium.identity.Statement>> condition)
+    Draft draft(Register register, byte[] body, Duration life, Predicate<Optional<Statement>> condition)
             throws IdentityException {
         Instant now = clock.instant();
         try {
@@ -40,16 +37,17 @@ record StatementDrafts(NetworkDocuments documents, SigningPolicy policy, Instant
                     return null;
                 }
                 long sequence = checks.sequence(register, generation(register, body));
-                Document<Statement> document = documents.read(holding -> Document.statement(Statement.of(
-                                holding.network(),
-                                register,
-                                holding.charter().version(),
-                                holding.tip().hash(),
-                                sequence,
-                                now.toEpochMilli(),
-                                expires(now, life),
-                                body)
-                        .toBytes()));
+                Document<StatementDocument> document =
+                        documents.read(holding -> Document.statement(StatementDocument.of(
+                                        holding.network(),
+                                        register,
+                                        holding.charter().version(),
+                                        holding.tip().hash(),
+                                        sequence,
+                                        now.toEpochMilli(),
+                                        expires(now, life),
+                                        body)
+                                .toBytes()));
                 return new Draft(document, checks.statement(document));
             });
             if (draft == null) {
@@ -64,7 +62,7 @@ record StatementDrafts(NetworkDocuments documents, SigningPolicy policy, Instant
 
     /// A further proposal would displace one of the signer's, unnoticed. Those that nobody approved for an hour may go,
     /// because no command withdraws a proposal.
-    void requireRoom(Statement next, Key signer) throws IdentityException {
+    void requireRoom(StatementDocument next, Key signer) throws IdentityException {
         long since = clock.millis() - Duration.ofHours(1).toMillis();
         long waiting = documents.read(holding -> holding.charter().needed(next.kind()) < 2
                 ? 0L
@@ -92,7 +90,7 @@ record StatementDrafts(NetworkDocuments documents, SigningPolicy policy, Instant
 
     private static int generation(Register register, byte[] body) {
         return switch (register.kind()) {
-            case Member.KIND -> Member.parse(register.key(), body).generation();
+            case MemberBody.KIND -> MemberBody.parse(register.key(), body).generation();
             case Renewal.KIND -> Renewal.parse(body).generation();
             default -> 0;
         };

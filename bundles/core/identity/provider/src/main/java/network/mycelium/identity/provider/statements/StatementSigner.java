@@ -13,13 +13,14 @@ import java.util.function.Supplier;
 import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.IdentityException.Kind;
 import network.mycelium.identity.QuorumEngine;
+import network.mycelium.identity.Statement;
 import network.mycelium.identity.core.document.Compaction;
 import network.mycelium.identity.core.document.Document;
 import network.mycelium.identity.core.document.Item;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.document.Signature;
 import network.mycelium.identity.core.document.Signed;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.member.Renewal;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.store.Compactor;
@@ -47,11 +48,11 @@ public final class StatementSigner {
     private final StatementDrafts drafts;
     private final StatementCompaction compaction;
     /// What this node put to the validators' vote. The store's proposals do not include it. Guarded by itself.
-    private final Map<Register, Statement> voted = new LinkedHashMap<>() {
+    private final Map<Register, StatementDocument> voted = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Register, Statement> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Register, StatementDocument> eldest) {
             return size() > MAX_VOTED;
         }
     };
@@ -112,18 +113,13 @@ public final class StatementSigner {
     }
 
     /// @param action for the audit log; empty if the caller writes the entry
-    public network.mycelium.identity.Statement publish(Register register, byte[] body, Duration life, String action)
-            throws IdentityException {
+    public Statement publish(Register register, byte[] body, Duration life, String action) throws IdentityException {
         return publish(register, body, life, action, now -> true);
     }
 
     /// @param condition must accept the statement that is in effect for the register
-    network.mycelium.identity.Statement publish(
-            Register register,
-            byte[] body,
-            Duration life,
-            String action,
-            Predicate<Optional<network.mycelium.identity.Statement>> condition)
+    Statement publish(
+            Register register, byte[] body, Duration life, String action, Predicate<Optional<Statement>> condition)
             throws IdentityException {
         // Renewals rank by their end, so a forgotten sequence does no harm; and expired members cannot sync.
         if (!register.kind().equals(Renewal.KIND)) {
@@ -133,10 +129,10 @@ public final class StatementSigner {
         QuorumEngine engine = engines.get();
         synchronized (signing) {
             if (sync.isDone()) {
-                compaction.makeRoom(register, body.length + Statement.MAX_SIZE - Statement.MAX_BODY);
+                compaction.makeRoom(register, body.length + StatementDocument.MAX_SIZE - StatementDocument.MAX_BODY);
             }
             draft = drafts.draft(register, body, life, condition);
-            Statement statement = draft.document().content();
+            StatementDocument statement = draft.document().content();
             policy.checkOnce(statement);
             boolean asks = engine != null && policy.needsQuorum(statement.kind()) && !policy.maySign(statement.kind());
             if (!asks) {
@@ -154,9 +150,9 @@ public final class StatementSigner {
     }
 
     /// Runs without the lock, because a vote can be slow and other threads must be able to sign.
-    private network.mycelium.identity.Statement propose(
-            QuorumEngine engine, Document<Statement> document, String action) throws IdentityException {
-        Statement statement = document.content();
+    private Statement propose(QuorumEngine engine, Document<StatementDocument> document, String action)
+            throws IdentityException {
+        StatementDocument statement = document.content();
         engine.propose(document.bytes());
         synchronized (voted) {
             voted.put(statement.register(), statement);
@@ -166,13 +162,13 @@ public final class StatementSigner {
     }
 
     /// The last statement of this register that this node put to the vote, or null.
-    Statement voted(Register register) {
+    StatementDocument voted(Register register) {
         synchronized (voted) {
             return voted.get(register);
         }
     }
 
-    Document<Statement> draft(Register register, byte[] body, Duration life) throws IdentityException {
+    Document<StatementDocument> draft(Register register, byte[] body, Duration life) throws IdentityException {
         sync.await();
         Draft draft = drafts.draft(register, body, life, now -> true);
         policy.checkOnce(draft.document().content());
@@ -180,7 +176,7 @@ public final class StatementSigner {
     }
 
     /// Signs what the validators decided, as one of them.
-    network.mycelium.identity.Statement signDecided(Document<Statement> document) throws IdentityException {
+    Statement signDecided(Document<StatementDocument> document) throws IdentityException {
         sync.await();
         Register register = document.content().register();
         if (!policy.needsQuorum(register.kind()) || !policy.isValidator()) {
@@ -194,7 +190,7 @@ public final class StatementSigner {
         return sign(document, "decide");
     }
 
-    network.mycelium.identity.Statement sign(Document<Statement> document, String action) throws IdentityException {
+    Statement sign(Document<StatementDocument> document, String action) throws IdentityException {
         synchronized (signing) {
             compaction.check(document);
             return say(document.bytes(), List.of(signer.sign(SigningInput.STATEMENT, document.hash())), action);
@@ -202,11 +198,10 @@ public final class StatementSigner {
     }
 
     /// Stores the statement with this node's own documents, adds it to the store and publishes it.
-    private network.mycelium.identity.Statement say(byte[] bytes, List<Signature> signatures, String action)
-            throws IdentityException {
+    private Statement say(byte[] bytes, List<Signature> signatures, String action) throws IdentityException {
         byte[] item = new Item.OfStatement(Signed.of(bytes, signatures)).toBytes();
-        Document<Statement> document = Document.statement(bytes);
-        Statement statement = document.content();
+        Document<StatementDocument> document = Document.statement(bytes);
+        StatementDocument statement = document.content();
         // Renewals are repeated automatically, and would displace revocations from that file.
         if (!statement.kind().equals(Renewal.KIND)) {
             keepOwn(item);
@@ -233,7 +228,7 @@ public final class StatementSigner {
                 standing.held().orElseGet(() -> new Held(document, Set.of(signer.key()), Set.of(), Set.of())));
     }
 
-    private void record(String action, Statement statement) throws IdentityException {
+    private void record(String action, StatementDocument statement) throws IdentityException {
         try {
             audit.append(
                     clock.instant(),

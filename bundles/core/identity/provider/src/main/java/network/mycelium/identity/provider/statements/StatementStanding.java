@@ -2,7 +2,7 @@ package network.mycelium.identity.provider.statements;
 
 import java.util.Optional;
 import network.mycelium.identity.core.document.Document;
-import network.mycelium.identity.core.document.Statement;
+import network.mycelium.identity.core.document.StatementDocument;
 import network.mycelium.identity.core.state.Held;
 import network.mycelium.identity.core.state.Holding;
 
@@ -13,8 +13,8 @@ import network.mycelium.identity.core.state.Holding;
 /// @param outranked whether another statement of its register, which is not older, is in effect
 /// @param needed how many signatures its kind requires
 record StatementStanding(Optional<Held> held, boolean holds, boolean outranked, int needed) {
-    static StatementStanding of(Holding holding, Document<Statement> document) {
-        Statement statement = document.content();
+    static StatementStanding of(Holding holding, Document<StatementDocument> document) {
+        StatementDocument statement = document.content();
         boolean holds = isInEffect(holding, document);
         return new StatementStanding(
                 find(holding, document),
@@ -26,13 +26,13 @@ record StatementStanding(Optional<Held> held, boolean holds, boolean outranked, 
                 holding.charter().needed(statement.kind()));
     }
 
-    private static boolean isInEffect(Holding holding, Document<Statement> document) {
+    private static boolean isInEffect(Holding holding, Document<StatementDocument> document) {
         return holding.holds(document.content().register())
                 .filter(held -> held.document().equals(document))
                 .isPresent();
     }
 
-    static Optional<Held> find(Holding holding, Document<Statement> document) {
+    static Optional<Held> find(Holding holding, Document<StatementDocument> document) {
         return holding.holds(document.content().register())
                 .filter(held -> held.document().equals(document))
                 .or(() -> holding.proposals().stream()

@@ -15,7 +15,7 @@ import network.mycelium.identity.IdentityException;
 import network.mycelium.identity.core.document.Operator;
 import network.mycelium.identity.core.document.Register;
 import network.mycelium.identity.core.member.Label;
-import network.mycelium.identity.core.member.Member;
+import network.mycelium.identity.core.member.MemberBody;
 import network.mycelium.identity.core.state.Holding;
 import network.mycelium.identity.core.wire.Hash;
 import network.mycelium.identity.provider.keys.NodeSigner;
@@ -133,7 +133,7 @@ class SuccessionTest {
         assertThat(holding.operators()).extracting(Operator::name).containsExactly("founder", "birch");
         assertThat(holding.all("task")).isEmpty();
         assertThat(holding.holds(new Register("member-roles", cedar))).isPresent();
-        Member member = holding.member(first).orElseThrow().member();
+        MemberBody member = holding.member(first).orElseThrow().member();
         assertThat(member.name()).isEqualTo("a-_");
         assertThat(member.labels()).containsExactly(new Label("a", "b"));
         assertThat(charter.leftOut())

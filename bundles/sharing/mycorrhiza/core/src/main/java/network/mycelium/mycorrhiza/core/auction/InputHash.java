@@ -17,7 +17,7 @@ import java.util.function.Function;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
@@ -52,7 +52,7 @@ final class InputHash {
         each(offers, offer -> text(offer.hash()));
         each(requests, request -> text(request.hash()));
         each(new TreeMap<>(input.usage()).entrySet(), entry -> {
-            MemberUsage usage = entry.getValue();
+            RecentUsage usage = entry.getValue();
             add(entry.getKey()).add(usage.used()).add(usage.given()).add(usage.asOf());
         });
         each(

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 
 /// Everything that a round depends on. The order of the lists is irrelevant, and times count to the millisecond.
 ///
@@ -20,7 +20,7 @@ public record RoundInput(
         Instant now,
         List<Offer> offers,
         List<WaitingRequest> requests,
-        Map<PeerId, MemberUsage> usage,
+        Map<PeerId, RecentUsage> usage,
         Map<PeerId, PeerId> groups,
         Set<String> keepingTurn) {
     /// The most offers, and the most requests, in one round.
@@ -40,7 +40,7 @@ public record RoundInput(
             Instant now,
             List<Offer> offers,
             List<WaitingRequest> requests,
-            Map<PeerId, MemberUsage> usage,
+            Map<PeerId, RecentUsage> usage,
             Map<PeerId, PeerId> groups) {
         this(now, offers, requests, usage, groups, Set.of());
     }

@@ -58,8 +58,8 @@ public final class Line {
     }
 
     /// Counts a member's history. Sums are rounded, so callers that compare results add in the same order.
-    public void addUsage(PeerId member, MemberUsage usage) {
-        MemberUsage recent = usage.at(now);
+    public void addUsage(PeerId member, RecentUsage usage) {
+        RecentUsage recent = usage.at(now);
         for (Account account : List.of(member(member), group(member))) {
             account.used = account.used.plus(recent.used());
             account.given = account.given.plus(recent.given());
@@ -68,7 +68,7 @@ public final class Line {
 
     /// Counts capacity that a member holds for the remaining time.
     public void addGrant(PeerId member, Amounts amounts, Duration remaining) {
-        addUsage(member, new MemberUsage(advance(amounts, remaining), Consumption.NONE, now));
+        addUsage(member, new RecentUsage(advance(amounts, remaining), Consumption.NONE, now));
     }
 
     /// Adds a request.

@@ -18,7 +18,7 @@ import network.mycelium.mycorrhiza.core.auction.RoundInput;
 import network.mycelium.mycorrhiza.core.auction.RoundResult;
 import network.mycelium.mycorrhiza.core.auction.WaitingRequest;
 import network.mycelium.mycorrhiza.core.calendar.Window;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.ReportWire;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
@@ -189,11 +189,11 @@ public final class PublishedRound {
                                 .formatted(in.getRules(), RULES)
                         + "Check it on a node of the broker's release.");
         Instant now = Instant.ofEpochMilli(WireValues.millis(in.getClock()));
-        Map<PeerId, MemberUsage> usage = new HashMap<>();
+        Map<PeerId, RecentUsage> usage = new HashMap<>();
         in.getUsageList()
                 .forEach(one -> usage.put(
                         WireValues.peer(one.getMember()),
-                        new MemberUsage(
+                        new RecentUsage(
                                 WireValues.read(one.getUsed()),
                                 WireValues.read(one.getGiven()),
                                 ago(now, one.getAge()))));

@@ -12,12 +12,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.core.market.context.NodeContext;
 import network.mycelium.mycorrhiza.core.market.context.Receipt;
 import network.mycelium.mycorrhiza.core.market.context.ReceiptBook;
 import network.mycelium.mycorrhiza.core.market.context.WireValues;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
+import network.mycelium.mycorrhiza.market.MemberUsage;
 
 /// The latest receipt of each pair of members, from which a broker computes fair shares.
 final class UsageLedger {
@@ -27,7 +28,7 @@ final class UsageLedger {
     private final NodeContext node;
     private final Map<PeerId, Map<Receipt.Pair, Receipt>> byMember = new HashMap<>();
     private final SequencedSet<Receipt.Pair> pairs = new LinkedHashSet<>();
-    private final Map<PeerId, MemberUsage> sums = new HashMap<>();
+    private final Map<PeerId, RecentUsage> sums = new HashMap<>();
 
     UsageLedger(NodeContext node) {
         this.node = node;
@@ -69,25 +70,25 @@ final class UsageLedger {
     }
 
     /// The recent use of the live members that have any.
-    Map<PeerId, MemberUsage> usage() {
+    Map<PeerId, RecentUsage> usage() {
         return usage(node.members().keySet().stream());
     }
 
-    private Map<PeerId, MemberUsage> usage(Stream<PeerId> members) {
-        Map<PeerId, MemberUsage> usage = new LinkedHashMap<>();
+    private Map<PeerId, RecentUsage> usage(Stream<PeerId> members) {
+        Map<PeerId, RecentUsage> usage = new LinkedHashMap<>();
         members.filter(byMember::containsKey)
                 .forEach(member -> usage.put(member, sums.computeIfAbsent(member, this::sum)));
         return usage;
     }
 
-    List<network.mycelium.mycorrhiza.market.MemberUsage> view() {
+    List<MemberUsage> view() {
         Instant now = node.timers.instant();
-        Map<PeerId, MemberUsage> usage =
+        Map<PeerId, RecentUsage> usage =
                 usage(Stream.concat(node.members().keySet().stream(), node.departedSince(Long.MIN_VALUE)));
         Consumption total =
                 usage.values().stream().map(one -> one.at(now).used()).reduce(Consumption.NONE, Consumption::plus);
         return usage.keySet().stream()
-                .map(member -> new network.mycelium.mycorrhiza.market.MemberUsage(
+                .map(member -> new MemberUsage(
                         member,
                         granted(member, pair -> isGift(member, pair)),
                         granted(member, pair -> pair.requester().equals(member)),
@@ -102,7 +103,7 @@ final class UsageLedger {
                 .reduce(0, (sum, millis) -> Math.min(WireValues.MAX_MILLIS, sum + millis)));
     }
 
-    private MemberUsage sum(PeerId member) {
+    private RecentUsage sum(PeerId member) {
         Instant now = node.timers.instant();
         Consumption used = Consumption.NONE;
         Consumption given = Consumption.NONE;
@@ -113,7 +114,7 @@ final class UsageLedger {
                 used = used.plus(receipt.recentAt(now));
             }
         }
-        return new MemberUsage(used, given, now);
+        return new RecentUsage(used, given, now);
     }
 
     private static boolean isGift(PeerId member, Receipt.Pair pair) {

@@ -14,7 +14,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
 import network.mycelium.mycorrhiza.core.fairness.FairShare;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.OfferTerms;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
@@ -26,7 +26,7 @@ final class Cluster {
 
     final List<WaitingRequest> waiting = new ArrayList<>();
     final Map<PeerId, PeerId> groups = new HashMap<>();
-    final Map<PeerId, MemberUsage> usage = new HashMap<>();
+    final Map<PeerId, RecentUsage> usage = new HashMap<>();
 
     private final Map<PeerId, List<Booking>> running = new LinkedHashMap<>();
     private final Map<PeerId, Double> cpuSeconds = new HashMap<>();
@@ -92,7 +92,7 @@ final class Cluster {
         for (List<Booking> grants : running.values()) {
             for (Booking grant : grants) {
                 Consumption use = Consumption.of(grant.amounts(), TICK);
-                usage.merge(grant.holder(), MemberUsage.NONE.plusUsed(use, now), MemberUsage::plus);
+                usage.merge(grant.holder(), RecentUsage.NONE.plusUsed(use, now), RecentUsage::plus);
                 cpuSeconds.merge(grant.holder(), use.cpuSeconds(), Double::sum);
             }
             grants.removeIf(grant -> !grant.window().contains(now));

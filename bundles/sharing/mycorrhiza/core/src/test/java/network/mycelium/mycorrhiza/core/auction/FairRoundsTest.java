@@ -18,7 +18,7 @@ import java.util.Set;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
 import network.mycelium.mycorrhiza.core.calendar.Window;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.ResourceRequest;
 import network.mycelium.mycorrhiza.market.Urgency;
@@ -56,7 +56,7 @@ class FairRoundsTest {
             // The others have used less at first, so the large request is not ahead of them when it arrives.
             cluster.usage.put(
                     member("large"),
-                    MemberUsage.NONE.plusUsed(Consumption.of(Amounts.of(1, 0), Duration.ofMinutes(10)), NOW));
+                    RecentUsage.NONE.plusUsed(Consumption.of(Amounts.of(1, 0), Duration.ofMinutes(10)), NOW));
             for (int tick = 0; tick < 40; tick++) {
                 for (int k = 0; k < 12; k++) {
                     cluster.fill(
@@ -77,7 +77,7 @@ class FairRoundsTest {
     void a_large_request_keeps_its_window_when_another_member_moves_ahead() {
         var running = new Booking(member("other"), Amounts.of(2, 0), new Window(NOW, NOW.plusSeconds(60)));
         List<Offer> offers = List.of(offer("oak", terms(4), running));
-        var usage = Map.of(member("u"), MemberUsage.NONE.plusUsed(Consumption.of(Amounts.of(4, 0), HOUR), NOW));
+        var usage = Map.of(member("u"), RecentUsage.NONE.plusUsed(Consumption.of(Amounts.of(4, 0), HOUR), NOW));
         WaitingRequest large = request("large", "u", cpus(4));
         Set<String> kept = Auction.run(new RoundInput(NOW, offers, List.of(large), usage, Map.of()))
                 .keepingTurn();
@@ -94,7 +94,7 @@ class FairRoundsTest {
     @Test
     void a_member_that_gives_gets_twice_as_much() {
         var cluster = new Cluster(2, 3);
-        cluster.usage.put(member("giver"), MemberUsage.NONE.plusGiven(Consumption.of(Amounts.of(1000, 0), HOUR), NOW));
+        cluster.usage.put(member("giver"), RecentUsage.NONE.plusGiven(Consumption.of(Amounts.of(1000, 0), HOUR), NOW));
         run(cluster, 60, "giver", "taker");
         assertEquals(2, cluster.cpuSeconds("giver") / cluster.cpuSeconds("taker"), 0.15);
     }

@@ -16,7 +16,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.calendar.Booking;
 import network.mycelium.mycorrhiza.core.calendar.Window;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.market.Amounts;
 import network.mycelium.mycorrhiza.market.DailyHours;
 import network.mycelium.mycorrhiza.market.OfferTerms;
@@ -124,11 +124,11 @@ final class Markets {
         List<WaitingRequest> requests = IntStream.range(0, requestCount)
                 .mapToObj(i -> mixedRequest(random, i, offerCount))
                 .toList();
-        Map<PeerId, MemberUsage> usage = new HashMap<>();
+        Map<PeerId, RecentUsage> usage = new HashMap<>();
         for (int user = 0; user < 3; user++) {
             usage.put(
                     member("u" + user),
-                    new MemberUsage(
+                    new RecentUsage(
                             Consumption.of(amounts(random, 8, 1), HOUR),
                             Consumption.of(amounts(random, 8, 1), HOUR),
                             NOW.minusSeconds(random.nextInt(100_000))));

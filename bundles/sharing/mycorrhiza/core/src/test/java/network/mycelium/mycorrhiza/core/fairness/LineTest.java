@@ -37,8 +37,8 @@ class LineTest {
     @Test
     void usage_halves_every_day_whatever_the_order_of_its_parts() {
         Instant earlier = NOW.minus(Duration.ofDays(2));
-        MemberUsage usage = used(8, earlier).plusUsed(cpuHours(1), NOW).plusGiven(cpuHours(4), earlier);
-        assertEquals(new MemberUsage(cpuHours(3), cpuHours(1), NOW), usage);
+        RecentUsage usage = used(8, earlier).plusUsed(cpuHours(1), NOW).plusGiven(cpuHours(4), earlier);
+        assertEquals(new RecentUsage(cpuHours(3), cpuHours(1), NOW), usage);
         assertEquals(cpuHours(3), used(1, NOW).plus(used(8, earlier)).used());
         assertEquals(cpuHours(1.5), usage.at(NOW.plus(Duration.ofDays(1))).used());
         assertEquals(usage, usage.at(earlier));
@@ -129,8 +129,8 @@ class LineTest {
         return order;
     }
 
-    private static MemberUsage used(double hours, Instant at) {
-        return new MemberUsage(cpuHours(hours), Consumption.NONE, at);
+    private static RecentUsage used(double hours, Instant at) {
+        return new RecentUsage(cpuHours(hours), Consumption.NONE, at);
     }
 
     private static Consumption cpuHours(double hours) {

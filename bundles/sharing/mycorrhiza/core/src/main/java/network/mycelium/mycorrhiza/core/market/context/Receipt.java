@@ -8,7 +8,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Multicodec;
 import network.mycelium.libp2p.multiformats.Multihash;
 import network.mycelium.mycorrhiza.core.fairness.Consumption;
-import network.mycelium.mycorrhiza.core.fairness.MemberUsage;
+import network.mycelium.mycorrhiza.core.fairness.RecentUsage;
 import network.mycelium.mycorrhiza.core.market.wire.Wire;
 import network.mycelium.support.protobuf.StrictParser;
 
@@ -83,7 +83,7 @@ public record Receipt(
     }
 
     public Consumption recentAt(Instant at) {
-        return new MemberUsage(recent, Consumption.NONE, signedAt).at(at).used();
+        return new RecentUsage(recent, Consumption.NONE, signedAt).at(at).used();
     }
 
     /// The higher sequence number wins, and then the greater body, so receipts merge in any order.
