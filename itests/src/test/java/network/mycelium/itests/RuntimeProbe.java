@@ -29,9 +29,7 @@ final class RuntimeProbe {
         }
         System.out.println(Locale.FRANCE.getDisplayCountry(Locale.GERMANY));
         System.out.println(ZoneId.of("Europe/Berlin").getDisplayName(TextStyle.FULL, Locale.GERMANY));
-        System.out.println(!ZoneId.of("Europe/Berlin")
-                .getDisplayName(TextStyle.FULL, Locale.of("fi"))
-                .isEmpty());
+        System.out.println(ZoneId.of("Europe/Berlin").getDisplayName(TextStyle.FULL, Locale.of("fi")));
         System.out.println(Charset.forName("IBM037"));
         System.out.println(Introspector.getBeanInfo(Locale.class).getPropertyDescriptors().length);
         System.out.println(new ScriptEngineManager().getEngineFactories());
