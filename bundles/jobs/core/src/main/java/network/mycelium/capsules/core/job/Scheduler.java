@@ -81,7 +81,7 @@ public final class Scheduler {
     }
 
     /// @param grant the ID of the market request; empty for a local slot
-    public void granted(long slot, PeerId provider, String grant) {
+    public void granted(long slot, PeerId provider, Optional<String> grant) {
         slots.find(slot).ifPresent(found -> slots.granted(found, provider, grant, clock.millis()));
         dispatch();
     }

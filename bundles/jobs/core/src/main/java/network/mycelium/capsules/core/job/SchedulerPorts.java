@@ -1,5 +1,6 @@
 package network.mycelium.capsules.core.job;
 
+import java.util.Optional;
 import network.mycelium.capsules.Outcome;
 import network.mycelium.capsules.job.TaskStatus;
 import network.mycelium.libp2p.PeerId;
@@ -12,7 +13,7 @@ public interface SchedulerPorts {
     ///
     /// @param grant the market request whose grant it uses; empty for this node's own capacity
     /// @param sealed whether the runner waits for [#reveal]
-    record Assignment(long attempt, Cid job, TaskSpec task, PeerId runner, String grant, boolean sealed) {}
+    record Assignment(long attempt, Cid job, TaskSpec task, PeerId runner, Optional<String> grant, boolean sealed) {}
 
     /// Requests a slot. The answer is [Scheduler#granted] or [Scheduler#denied].
     void request(long slot, JobSpec job, Placement placement);

@@ -1,5 +1,6 @@
 package network.mycelium.capsules.core.job;
 
+import java.util.Optional;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
 
@@ -12,7 +13,7 @@ final class Slot {
     /// Null until it is granted.
     PeerId provider;
 
-    String grant = "";
+    Optional<String> grant = Optional.empty();
     long grantedAt;
     long neededAt;
 

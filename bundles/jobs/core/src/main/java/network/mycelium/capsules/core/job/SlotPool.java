@@ -56,7 +56,7 @@ final class SlotPool {
         }
     }
 
-    void granted(Slot slot, PeerId provider, String grant, long now) {
+    void granted(Slot slot, PeerId provider, Optional<String> grant, long now) {
         if (requested.remove(slot)) {
             slot.provider = provider;
             slot.grant = grant;

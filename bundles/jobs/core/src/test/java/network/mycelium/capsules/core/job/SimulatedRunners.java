@@ -230,7 +230,8 @@ final class SimulatedRunners implements SchedulerPorts {
                 requests.remove(slot);
                 leases.put(slot, new Lease(node, cpus));
                 grants++;
-                later(() -> scheduler.granted(slot, node.id, node.equals(self) ? "" : "r-" + slot));
+                later(() -> scheduler.granted(
+                        slot, node.id, node.equals(self) ? Optional.empty() : Optional.of("r-" + slot)));
             });
         }
     }

@@ -370,7 +370,7 @@ final class Dispatcher implements AutoCloseable {
         }
 
         @Override
-        public void granted(long slot, PeerId provider, String grant) {
+        public void granted(long slot, PeerId provider, Optional<String> grant) {
             tell(scheduler -> scheduler.granted(slot, provider, grant));
         }
 

@@ -250,7 +250,7 @@ final class JobServer implements AutoCloseable {
                     job,
                     TaskSpec.of(message.getTask(), action),
                     parents,
-                    message.getGrant(),
+                    Optional.of(message.getGrant()),
                     message.getSealed(),
                     message.getItem(),
                     Optional.of(message.getPossession()).filter(_ -> !hasAccess));

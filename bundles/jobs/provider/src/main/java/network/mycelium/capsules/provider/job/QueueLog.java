@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -48,7 +49,7 @@ final class QueueLog implements AutoCloseable {
     private final List<QueueRecord> pending = new ArrayList<>();
 
     private long snapshotBytes;
-    private volatile String failure = "";
+    private volatile Optional<String> failure = Optional.empty();
     private volatile int damaged;
 
     /// @param snapshot the records that restore the present queue
@@ -104,11 +105,12 @@ final class QueueLog implements AutoCloseable {
                     pending.subList(0, batch.size()).clear();
                 }
             }
-            failure = "";
+            failure = Optional.empty();
         } catch (CapsuleException | StorageException e) {
-            failure = Texts.sentence(e);
+            String cause = Texts.sentence(e);
+            failure = Optional.of(cause);
             throw new JobException(
-                    "The queue was not written, so a restart would undo its latest changes. " + failure, e);
+                    "The queue was not written, so a restart would undo its latest changes. " + cause, e);
         } finally {
             flushing.unlock();
         }
@@ -137,9 +139,8 @@ final class QueueLog implements AutoCloseable {
 
     List<HealthCheck.Problem> problems() {
         List<HealthCheck.Problem> problems = new ArrayList<>();
-        if (!failure.isEmpty()) {
-            problems.add(new HealthCheck.Problem("The job queue is not written: " + failure, "Free disk space."));
-        }
+        failure.ifPresent(cause ->
+                problems.add(new HealthCheck.Problem("The job queue is not written: " + cause, "Free disk space.")));
         if (damaged > 0) {
             problems.add(new HealthCheck.Problem(
                     "Damaged records in the job queue: " + damaged,

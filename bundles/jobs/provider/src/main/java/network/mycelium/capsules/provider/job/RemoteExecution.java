@@ -122,7 +122,7 @@ final class RemoteExecution implements Execution {
                 .setJob(ByteString.copyFrom(order.job().encoded()))
                 .setTask(order.task().name())
                 .setAction(ByteString.copyFrom(BodyCodec.encode(action)))
-                .setGrant(order.grant())
+                .setGrant(order.grant().orElse(""))
                 .addAllIds(JobWire.bytes(order.parents()))
                 .setSealed(order.sealed())
                 .setItem(order.item())

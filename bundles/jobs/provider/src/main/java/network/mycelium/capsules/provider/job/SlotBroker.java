@@ -49,7 +49,7 @@ final class SlotBroker implements AutoCloseable {
 
     /// Receives the answers to requests.
     interface Listener {
-        void granted(long slot, PeerId provider, String grant);
+        void granted(long slot, PeerId provider, Optional<String> grant);
 
         void denied(long slot, String reason);
 
@@ -241,7 +241,7 @@ final class SlotBroker implements AutoCloseable {
             } catch (ResourcesException e) {
                 return Optional.of(Texts.sentence(e));
             }
-            listener.granted(request.slot, members.self(), "");
+            listener.granted(request.slot, members.self(), Optional.empty());
         }
         return Optional.empty();
     }
@@ -269,7 +269,7 @@ final class SlotBroker implements AutoCloseable {
                     .strip());
         } else if (hasRoom(grant.get(), request)) {
             request.grantId = grant.get().id();
-            listener.granted(request.slot, grant.get().provider(), id);
+            listener.granted(request.slot, grant.get().provider(), Optional.of(id));
         } else {
             return Optional.of("Other tasks use the grant %s.".formatted(id));
         }

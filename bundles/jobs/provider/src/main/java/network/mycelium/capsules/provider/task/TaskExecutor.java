@@ -140,7 +140,7 @@ public final class TaskExecutor {
             while (true) {
                 try {
                     Grants.Provided grant = grants.provided().stream()
-                            .filter(one -> one.id().equals(order.grant())
+                            .filter(one -> one.id().equals(order.grant().orElseThrow())
                                     && one.holder().equals(holder))
                             .findFirst()
                             .orElseThrow(() -> new NoSuchElementException("This node provides no such grant."));

@@ -23,7 +23,7 @@ public record TaskOrder(
         Capsule job,
         TaskSpec task,
         List<Cid> parents,
-        String grant,
+        Optional<String> grant,
         boolean sealed,
         ByteString item,
         Optional<ByteString> possession) {

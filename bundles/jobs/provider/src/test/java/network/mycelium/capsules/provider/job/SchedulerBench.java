@@ -88,7 +88,7 @@ public final class SchedulerBench implements SchedulerPorts {
     @Override
     public void request(long slot, JobSpec job, Placement placement) {
         if (slot == 0) {
-            events.add(() -> scheduler.granted(slot, SELF, ""));
+            events.add(() -> scheduler.granted(slot, SELF, Optional.empty()));
         }
     }
 

@@ -21,6 +21,8 @@ import network.mycelium.kubernetes.core.workload.Workload;
 import network.mycelium.kubernetes.core.workload.field.Findings;
 
 /// Counts what the objects of a namespace use of its ResourceQuotas. A workload counts with all its replicas.
+/// This is not the quota of a native tenant, which `containers` enforces on deployments: a ResourceQuota also counts
+/// requests and objects that never become a deployment, and refuses a write before anything is compiled.
 public final class Quotas {
     private static final List<String> COMPUTE =
             List.of("requests.cpu", "requests.memory", "limits.cpu", "limits.memory");
