@@ -154,11 +154,11 @@ public final class NetworkDirector implements Director, ReconcileProgress {
         this.publisher = new DirectivePublisher(
                 statements, desired, observed, indexes, directedComponents, ledger::view, loop::isClosed);
         this.config = config;
-        LongSupplier failover = () -> DirectorTimeouts.failoverMillis(this.config);
+        LongSupplier failover = this::failoverMillis;
         this.detector = new FailureDetector(failover, observed::delayMillis);
         this.instances = new InstanceDirection(
                 state, this.directedComponents, () -> healths, ledger, failover, observed::delayMillis);
-        this.phase = new BootPhase(() -> DirectorTimeouts.alone(this.config), observed::delay);
+        this.phase = new BootPhase(this::alone, observed::delay);
         var trials = new RolloutStateFile(state.resolve("rollouts"));
         this.rollouts = new Rollouts(trials.read(), trials, booted, heap::trouble, this::objection);
         this.scheduler = new Scheduler(rollouts);
@@ -395,5 +395,15 @@ public final class NetworkDirector implements Director, ReconcileProgress {
             outcome = Scheduler.Outcome.NONE;
             applier.forget();
         }
+    }
+
+    private long failoverMillis() {
+        DirectorConfig now = config;
+        int seconds = now.failover_seconds() < 0 ? now.patience_seconds() : now.failover_seconds();
+        return 1000L * Math.clamp(seconds, 0, DirectorConfig.MAX_PATIENCE);
+    }
+
+    private Duration alone() {
+        return Duration.ofSeconds(Math.clamp(config.alone_seconds(), 0, DirectorConfig.MAX_ALONE));
     }
 }

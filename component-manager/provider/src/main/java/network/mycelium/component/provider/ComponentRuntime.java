@@ -47,10 +47,6 @@ final class ComponentRuntime {
         return idleSince;
     }
 
-    synchronized void idleSince(long millis) {
-        idleSince = millis;
-    }
-
     /// After an update the new version starts with a clean record.
     synchronized void startAfresh() {
         restarts = 0;

@@ -23,11 +23,6 @@ public record Image(
         ImageConfig config,
         List<Descriptor> layers,
         List<Digest> contents) {
-    /// What must be fetched to run it, in bytes.
-    public long size() {
-        return layers.stream().mapToLong(Descriptor::size).sum();
-    }
-
     /// What may be signed of it.
     List<Digest> documents() {
         return Stream.of(manifest, reference.digest().orElse(manifest))

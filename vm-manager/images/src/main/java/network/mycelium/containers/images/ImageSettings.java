@@ -35,10 +35,6 @@ public record ImageSettings(
         return new ImageSettings(home, quotaBytes, registries, other, rules, imports);
     }
 
-    public ImageSettings with(UnpackRules other) {
-        return new ImageSettings(home, quotaBytes, registries, policy, other, imports);
-    }
-
     public ImageSettings withImports(Path directory) {
         return new ImageSettings(home, quotaBytes, registries, policy, rules, Optional.of(directory));
     }

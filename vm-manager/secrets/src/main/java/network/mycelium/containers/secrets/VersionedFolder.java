@@ -39,10 +39,6 @@ final class VersionedFolder {
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
     }
 
-    Path path() {
-        return folder;
-    }
-
     /// @param files by their names
     /// @return whether anything was different
     boolean replace(Map<String, byte[]> files) throws IOException {

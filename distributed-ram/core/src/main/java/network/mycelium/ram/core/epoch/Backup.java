@@ -47,11 +47,6 @@ public final class Backup implements AutoCloseable {
         return committed() > 0 && !closed;
     }
 
-    /// Bytes that wait for the end of their epoch.
-    public long staged() {
-        return bytes;
-    }
-
     /// Takes a part, and its memory.
     ///
     /// @return whether it is here, or was: then it need not be sent again

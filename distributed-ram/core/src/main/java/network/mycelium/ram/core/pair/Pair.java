@@ -123,11 +123,6 @@ public final class Pair {
         return state == State.ENDED;
     }
 
-    /// Whether the other side has timed out and this side may not continue alone: only the other side can resolve that.
-    public boolean isStranded() {
-        return state == State.TOGETHER && (isLate || given >= answered);
-    }
-
     /// Whether this side continued by the fence and still holds it. Until then the guest can have no new backup,
     /// which could not acquire the fence.
     public boolean keepsFence() {
@@ -147,13 +142,6 @@ public final class Pair {
     /// Hands the guest over to the other side. This side's guest is paused, and all its state was acknowledged.
     public void give() {
         wish(Wish.GIVE);
-    }
-
-    /// Continues alone because an operator asserts that the other side never will.
-    public void insist() {
-        if (state == State.TOGETHER) {
-            goOn();
-        }
     }
 
     /// To be called again and again.

@@ -181,9 +181,4 @@ public final class Gateway implements WebServer.Handler {
             new BlockAnswer(asked, found).give();
         }
     }
-
-    /// Bytes of small blocks in memory.
-    public long memory() {
-        return hot.size();
-    }
 }

@@ -49,11 +49,6 @@ final class KeptPlace {
         return place;
     }
 
-    /// As it was read last.
-    Optional<SeedSpore> there() {
-        return there;
-    }
-
     /// Why it cannot be kept right; empty if it can.
     String problem() {
         return problem;

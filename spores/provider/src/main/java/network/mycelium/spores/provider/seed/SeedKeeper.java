@@ -73,10 +73,6 @@ public final class SeedKeeper implements HealthCheck {
                 .orElse("");
     }
 
-    List<KeptPlace> places() {
-        return places;
-    }
-
     @Override
     public String name() {
         return "seed spore";

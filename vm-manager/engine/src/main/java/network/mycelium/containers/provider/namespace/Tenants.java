@@ -142,15 +142,4 @@ public final class Tenants {
             return new Quota(Map.of(Quota.Resource.REPLICAS, 0L), Quota.DEFAULT_VOLUME_SIZE, List.of());
         }
     }
-
-    /// Calls the listener after each change of a tenant. The listener must not block.
-    ///
-    /// @return closing it ends the calls
-    public AutoCloseable listen(Runnable listener) {
-        return statements.listen(statement -> {
-            if (statement.kind().equals(KIND)) {
-                listener.run();
-            }
-        });
-    }
 }

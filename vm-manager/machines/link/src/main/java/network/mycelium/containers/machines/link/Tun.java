@@ -115,10 +115,6 @@ public final class Tun implements AutoCloseable {
         return result;
     }
 
-    public String name() {
-        return name;
-    }
-
     /// Waits for a packet.
     ///
     /// @param into a direct buffer; has the packet then, from its position to its limit

@@ -1,7 +1,6 @@
 package network.mycelium.identity.core.document;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -120,12 +119,6 @@ public record Charter(
     /// n − (n−1)/3, so that any two quorums share an honest validator while less than a third are not.
     public static int quorum(int validators) {
         return validators - (validators - 1) / 3;
-    }
-
-    /// Those of the keys that are keyholders' here.
-    public int weight(Collection<Key> signers) {
-        Set<Key> holders = keyholders();
-        return (int) signers.stream().distinct().filter(holders::contains).count();
     }
 
     private void check() {

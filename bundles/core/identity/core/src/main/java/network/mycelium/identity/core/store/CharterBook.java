@@ -1,7 +1,6 @@
 package network.mycelium.identity.core.store;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -237,10 +236,6 @@ final class CharterBook {
                 .sorted(Comparator.comparingInt((Entry e) -> e.charter().version())
                         .thenComparing(Entry::hash))
                 .toList();
-    }
-
-    Collection<Entry> all() {
-        return entries.values();
     }
 
     /// Of the rivals of what holds, complete or not, and of all that follows them, 16 are kept: those of the highest

@@ -93,10 +93,6 @@ public final class DocumentStore {
         kept.rebuild();
     }
 
-    public Optional<Pin> pinned() {
-        return kept.charters.pin();
-    }
-
     /// Forgets what was said once and is over. Cheap; once a minute is enough.
     ///
     /// @param now see [Holding#now]

@@ -16,10 +16,6 @@ public enum SigningInput {
         this.domain = domain;
     }
 
-    public String domain() {
-        return domain;
-    }
-
     /// @param document SHA-256 of the document
     public byte[] over(Hash document) {
         var out = new ByteArrayOutputStream(64);

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import network.mycelium.storage.Blocks;
 import network.mycelium.storage.Log;
-import network.mycelium.storage.StorageException;
 import network.mycelium.storage.provider.disk.Disk;
 
 /// Finds what a store of blocks was, whatever a power cut or damage left of it. What is in the index since its
@@ -301,13 +300,5 @@ final class BlockOpening {
         if (lost.get() > 0) {
             tell("%,d blocks are lost: their files are gone".formatted(lost.get()));
         }
-    }
-
-    /// What cannot be opened, for people.
-    static StorageException failed(Disk disk, Exception e) {
-        return new StorageException(
-                "The blocks in %s cannot be opened: %s. Make the directory writable, free disk space, and try again."
-                        .formatted(disk.place(), e),
-                e);
     }
 }

@@ -135,10 +135,6 @@ final class LogSegment {
         return end <= HEADER;
     }
 
-    boolean marked() {
-        return marked;
-    }
-
     /// Makes it the one that is written to.
     ///
     /// @return what was being written when the power went, and is cut now

@@ -68,10 +68,6 @@ final class Operations {
         return attempts.containsKey(subject) && attempts.get(subject).isRunning;
     }
 
-    boolean isIdle() {
-        return attempts.values().stream().noneMatch(attempt -> attempt.isRunning);
-    }
-
     /// Forgets the past of a subject that is as it should be.
     void settle(String subject) {
         if (!isRunning(subject)) {

@@ -59,11 +59,6 @@ public final class Signer {
         verified.keySet().retainAll(values);
     }
 
-    /// Whether no operation is running.
-    public boolean isIdle() {
-        return operations.isIdle();
-    }
-
     /// Takes the next step for an object, without waiting for it.
     ///
     /// @return why the object is not in effect; empty if it is, or is about to be
