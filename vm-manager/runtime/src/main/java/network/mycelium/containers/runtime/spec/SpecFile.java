@@ -22,8 +22,8 @@ import java.util.Set;
 
 /// Keeps a [ContainerSpec] in a file, so that a later process knows the containers that it finds.
 ///
-/// The fields of records are the names in it, as `limits.pids=100`: a new field needs no code here. Files of
-/// earlier versions lack [Probes] and [Options].
+/// The fields of records are the names in it, as `limits.pids=100`, and so are the records' simple names. A new field
+/// needs a default here, because running containers have files without it, as some lack [Probes] and [Options].
 public final class SpecFile {
     private SpecFile() {}
 
