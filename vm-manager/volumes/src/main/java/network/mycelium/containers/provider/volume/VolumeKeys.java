@@ -15,9 +15,8 @@ import network.mycelium.identity.SealedStatements;
 import network.mycelium.identity.SealedStatements.Readers;
 import network.mycelium.node.command.Access;
 
-/// The keys of encrypted volumes: one secret of the network for each deployment, and of that a key for each volume. So
-/// a
-/// node that got another key of its own, or runs the container next, can read them.
+/// The keys of encrypted volumes: one secret of the network for each deployment, and of that a key for each volume.
+/// So a node that got another key of its own, or runs the container next, can read them.
 public final class VolumeKeys {
     /// Deployment names have no underscore, so an operator's secret does not get such a name by accident.
     private static final String PREFIX = "volumes_";
