@@ -129,7 +129,8 @@ class PagesTest {
             byte[] bytes = PageCodec.encode(page);
             return pages.receive(peer(1), page, bytes, bytes, BUDGET, 0);
         };
-        IntStream.range(0, 1000).forEach(_ -> receive.apply(1));
+        assertThat(receive.apply(1)).isEqualTo(Verdict.NEW);
+        assertThat(IntStream.range(0, 1000).mapToObj(_ -> receive.apply(1))).containsOnly(Verdict.KNOWN);
         assertThat(IntStream.rangeClosed(2, 130).mapToObj(receive)).containsOnly(Verdict.NEW);
         assertThat(receive.apply(131)).isEqualTo(Verdict.TOO_FREQUENT);
     }
