@@ -279,9 +279,11 @@ public final class Scheduler {
             }
         }
         if (unserved.containsKey(job) && !job.isRunning()) {
-            // Otherwise later jobs of another shape could keep all capacity by reusing their slots.
+            // Otherwise later jobs of another shape could keep all capacity by reusing their slots. A new slot stays:
+            // its capacity was free, and did not suffice for this job.
             boolean needsOwn = unserved.get(job) instanceof Placement.Local;
-            slots.releaseIdle(idle -> !idle.shape.equals(shape) || (needsOwn && self.equals(idle.provider)));
+            slots.releaseIdle(
+                    idle -> idle.wasUsed && (!idle.shape.equals(shape) || (needsOwn && self.equals(idle.provider))));
         }
         return false;
     }

@@ -20,6 +20,8 @@ final class Slot {
     /// Null while it is idle.
     Attempt user;
 
+    boolean wasUsed;
+
     Slot(long id, SlotShape shape, Placement placement, long now) {
         this.id = id;
         this.shape = shape;

@@ -54,6 +54,7 @@ final class Verification {
         var attempt = new Attempt(nextId++, task, slot, now);
         attempt.dueAt = now + slot.shape.timeout().toMillis() + SETUP_MILLIS;
         slot.user = attempt;
+        slot.wasUsed = true;
         attempts.put(attempt.id, attempt);
         task.attempts.add(attempt);
         markStarted(task);

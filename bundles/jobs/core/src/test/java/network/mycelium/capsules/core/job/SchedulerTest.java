@@ -120,6 +120,23 @@ class SchedulerTest {
     }
 
     @Test
+    void a_small_job_uses_the_capacity_that_is_too_little_for_the_first_in_line() {
+        lone.self.cpus = 2;
+        lone.self.runMillis = 3_600_000;
+        lone.submit(1, id -> new JobSpec(id, new SlotShape(1000, 1, Duration.ofHours(2)), 1, 0, true));
+        lone.time.run(Duration.ofSeconds(1));
+        lone.self.runMillis = 100;
+        Cid small = lone.submit(1, 1);
+        Cid large = lone.submit(1, id -> new JobSpec(id, new SlotShape(2000, 1, SHAPE.timeout()), 1, 5, true));
+
+        lone.time.run(Duration.ofSeconds(30));
+
+        assertThat(lone.hasEnded(small)).isTrue();
+        assertThat(lone.hasEnded(large)).isFalse();
+        assertThat(lone.grants).isEqualTo(2);
+    }
+
+    @Test
     @Tag("slow")
     void ten_thousand_queued_jobs_share_a_few_requests() {
         lone.self.runMillis = 1;
