@@ -113,9 +113,7 @@ public final class PeerRepository implements NetworkRepository, BundleSource {
     private static List<String> keepers(Presence presence, NetworkIdentity identity) {
         return presence.present().stream()
                 .map(Presence.Present::peer)
-                .filter(peer -> identity.member(peer)
-                        .filter(m -> m.access().compareTo(Access.STANDARD) >= 0)
-                        .isPresent())
+                .filter(peer -> identity.hasAccess(peer, Access.STANDARD))
                 .map(PeerId::toString)
                 .toList();
     }

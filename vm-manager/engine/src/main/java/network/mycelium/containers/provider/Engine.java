@@ -261,18 +261,12 @@ public final class Engine {
 
     /// Whether a member has the access that running components requires.
     public boolean runsComponents(String peer) {
-        return hasAccess(peer, Access.STANDARD);
+        return identity.hasAccess(PeerId.parse(peer), Access.STANDARD);
     }
 
     /// Whether other members believe the tags of this node.
     public boolean isOperator() {
-        return hasAccess(node, Access.FULL);
-    }
-
-    private boolean hasAccess(String peer, Access least) {
-        return identity.member(PeerId.parse(peer))
-                .filter(member -> member.access().compareTo(least) >= 0)
-                .isPresent();
+        return identity.hasAccess(PeerId.parse(node), Access.FULL);
     }
 
     public NodeSelection selection(Director director) {
