@@ -31,7 +31,7 @@ import network.mycelium.ipfs.replication.wire.PageCodec;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords.Verdict;
 
 /// A network of the real cores of replication: pages, their codec, the ledger, stewards and placement. The block
 /// stores are sets, a tick is one step, and each node syncs with one random peer in it. Node 0 is the operator.

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import network.mycelium.files.AtomicFiles;
 import network.mycelium.libp2p.Envelopes;
-import network.mycelium.support.gossip.SignedRecords;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords;
+import network.mycelium.support.records.SignedRecords.Verdict;
 
 /// Stores signed inventories, one file for each node. Thread-safe.
 final class InventoryFiles implements StateLedger.Store {

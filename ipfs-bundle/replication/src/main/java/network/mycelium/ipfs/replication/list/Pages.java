@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import network.mycelium.ipfs.replication.list.Wanted.Origin;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
-import network.mycelium.support.gossip.SignedRecords;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords;
+import network.mycelium.support.records.SignedRecords.Verdict;
 
 /// The newest pages of all members, and what follows from them. In whatever order pages come, the same set of them
 /// gives the same list. One thread at a time.

@@ -25,7 +25,7 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.storage.Log;
 import network.mycelium.storage.StateLog;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords.Verdict;
 
 /// The pages of all members on this node: what it tells itself, and what it heard. Its own are on the disk before
 /// anybody is told of them. Thread-safe; calls may block on the disk.

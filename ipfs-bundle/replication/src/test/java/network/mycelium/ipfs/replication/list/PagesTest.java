@@ -17,7 +17,7 @@ import network.mycelium.ipfs.replication.wire.PageCodec;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.libp2p.multiformats.Cid;
 import network.mycelium.libp2p.multiformats.Multicodec;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords.Verdict;
 import network.mycelium.testing.Seeds;
 import org.junit.jupiter.api.Test;
 

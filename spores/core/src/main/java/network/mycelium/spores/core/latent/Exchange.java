@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.records.SignedRecords;
 
 /// How two nodes come to the same records, in four messages: the sums of the one who begins; the other's sums,
 /// and the versions that it has where they differ; what the other lacks, and whose records are wanted; those.

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.spores.core.latent.Evidence.Kind;
-import network.mycelium.support.gossip.SignedRecords;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords;
+import network.mycelium.support.records.SignedRecords.Verdict;
 
 /// The latent records that a node keeps. One thread at a time; times are milliseconds of a clock that never
 /// goes back, but for the one that is compared with what others say.

@@ -3,7 +3,7 @@ package network.mycelium.spores.core.latent;
 import java.util.Arrays;
 import network.mycelium.libp2p.Envelopes;
 import network.mycelium.libp2p.PeerId;
-import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.records.SignedRecords;
 
 /// A record whose author was checked.
 ///

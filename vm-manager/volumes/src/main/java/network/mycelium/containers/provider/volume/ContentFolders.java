@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.volume;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import network.mycelium.containers.core.Volume;
-import network.mycelium.containers.provider.volume.Volumes.End;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.files.FileTrees;
 import network.mycelium.ipfs.ContentStore;
@@ -33,7 +33,7 @@ final class ContentFolders {
         }
     }
 
-    synchronized Mount hold(ContentStore contents, Volume volume, List<End> ends) throws IOException {
+    synchronized Mount hold(ContentStore contents, Volume volume, List<Closeable> ends) throws IOException {
         String cid = volume.source();
         if (!volume.readOnly()) {
             throw new IOException("The content %s is immutable: mount it read-only".formatted(cid));

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.volume;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -365,14 +366,9 @@ public final class Volumes {
                 .toList();
     }
 
-    /// Something that ends the use of a volume.
-    public interface End {
-        void run() throws IOException;
-    }
-
     private static final class HeldVolumes implements Held {
         private final List<Mount> mounts = new ArrayList<>();
-        private final List<End> ends = new ArrayList<>();
+        private final List<Closeable> ends = new ArrayList<>();
 
         @Override
         public List<Mount> mounts() {
@@ -381,9 +377,9 @@ public final class Volumes {
 
         @Override
         public synchronized void close() {
-            for (End end : ends.reversed()) {
+            for (Closeable end : ends.reversed()) {
                 try {
-                    end.run();
+                    end.close();
                 } catch (IOException | RuntimeException e) {
                     // The others must be given back all the same.
                     LOG.log(Level.WARNING, "A volume was not released: {0}", e.getMessage());

@@ -1,5 +1,6 @@
 package network.mycelium.containers.provider.volume.network;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.mycelium.containers.core.Deployment;
 import network.mycelium.containers.core.Volume;
-import network.mycelium.containers.provider.volume.Volumes.End;
 import network.mycelium.containers.runtime.spec.Mount;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.ipfs.ContentStore;
@@ -38,7 +38,7 @@ public record NetworkVolume(
         Map<String, String> last,
         Map<String, VolumeSaver> savers) {
     /// @param runs whether a container uses it already, since before this process began
-    public Mount hold(Deployment deployment, Volume volume, Optional<byte[]> key, List<End> ends, boolean runs)
+    public Mount hold(Deployment deployment, Volume volume, Optional<byte[]> key, List<Closeable> ends, boolean runs)
             throws IOException {
         String name = deployment.instance() + "_" + volume.source();
         Needed<ContentStore> storage = Needed.by(name, contents);

@@ -13,8 +13,8 @@ import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.core.graph.MeshGraph;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
 import network.mycelium.mycorrhiza.mesh.NodeCard.Link;
-import network.mycelium.support.gossip.SignedRecords;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords;
+import network.mycelium.support.records.SignedRecords.Verdict;
 
 /// The newest card of each member. Times are milliseconds.
 final class CardStore {

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.Optional;
 import network.mycelium.libp2p.PeerId;
 import network.mycelium.mycorrhiza.mesh.NodeCard;
-import network.mycelium.support.gossip.SignedRecords;
+import network.mycelium.support.records.SignedRecords;
 
 /// A card whose signature was checked.
 ///

@@ -1,4 +1,4 @@
-package network.mycelium.support.gossip;
+package network.mycelium.support.records;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +19,7 @@ import network.mycelium.support.rate.TokenBuckets;
 /// The newest records that members have signed, within limits of size and rate. A key has the records that no other
 /// covers: one, unless several authors wrote it at the same time. The order of arrival does not matter.
 ///
-/// The caller verifies the signatures and the authors' rights, and defines the messages; [AntiEntropy] sends them.
+/// The caller verifies the signatures and the authors' rights, and defines the messages; `AntiEntropy` sends them.
 /// It reads no clock. Not thread-safe.
 ///
 /// @param <A> an author

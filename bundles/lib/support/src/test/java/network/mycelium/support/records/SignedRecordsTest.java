@@ -1,6 +1,6 @@
-package network.mycelium.support.gossip;
+package network.mycelium.support.records;
 
-import static network.mycelium.support.gossip.SignedRecords.UNLIMITED;
+import static network.mycelium.support.records.SignedRecords.UNLIMITED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.mycelium.support.gossip.SignedRecords.Verdict;
+import network.mycelium.support.records.SignedRecords.Verdict;
 import org.junit.jupiter.api.Test;
 
 class SignedRecordsTest {
