@@ -17,7 +17,8 @@ public final class Secrets {
     private static final Pattern TICKET = Pattern.compile("mycelium(\\d+)-[A-Za-z0-9_-]+");
     private static final Pattern PEM =
             Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)");
-    private static final Pattern USER_INFO = Pattern.compile("(://[^/\\s:@'\"]*):[^/\\s@'\"]+@");
+    /// Up to the last `@`, because people do not encode those of their names and passwords.
+    private static final Pattern USER_INFO = Pattern.compile("(://[^/\\s:'\"]*+):[^/\\s'\"]+@");
     private static final Pattern PARAMETER = Pattern.compile("(?i)([?&;][\\w.-]*" + NAME + "[\\w.-]*=)[^&;\\s'\"]+");
     private static final Pattern QUOTED = Pattern.compile("(?i)(['\"])(" + KEY + ")(?!\\1)(?:(?!\\1).)+");
     private static final Pattern QUOTED_VALUE = Pattern.compile("(?i)((?<![\\w.-])" + KEY + ")(['\"])(?:(?!\\2).)+");
