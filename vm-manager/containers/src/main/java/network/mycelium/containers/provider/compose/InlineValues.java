@@ -116,8 +116,7 @@ public final class InlineValues implements ValueNames {
             }
             throw e;
         }
-        former.removeAll(names.values());
-        removeUnused(former);
+        release(former);
         return change;
     }
 
@@ -127,8 +126,14 @@ public final class InlineValues implements ValueNames {
     public Optional<String> delete(String instance) throws RefusedException, IdentityException {
         Set<String> former = usedBy(instance);
         Optional<String> pending = deployments.delete(instance);
-        removeUnused(former);
+        release(former);
         return pending;
+    }
+
+    /// A value that this command has named stays, because a deployment that it has yet to sign may use it.
+    private void release(Set<String> former) throws IdentityException {
+        former.removeAll(names.values());
+        removeUnused(former);
     }
 
     private void removeUnused(Set<String> candidates) throws IdentityException {
