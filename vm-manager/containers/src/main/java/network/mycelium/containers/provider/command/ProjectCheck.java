@@ -49,6 +49,10 @@ record ProjectCheck(Engine engine, Director director, DeploymentDirectives direc
         List<String> faults = new ArrayList<>();
         List<Document> documents = new ArrayList<>();
         List<Deployment> planned = new ArrayList<>();
+        // Without replicas, they no longer count against a quota.
+        removed.forEach(name -> planned.add(DeploymentDirectives.document(present.get(name))
+                .with("replicas", 0)
+                .deployment()));
         List<Directive> directives = new ArrayList<>();
         Map<String, Node> sources = new HashMap<>();
         for (TranslatedService service : services) {
