@@ -98,6 +98,7 @@ public final class NamespaceStatus implements HealthCheck, MetricSource, Stateme
         }
         facts.add("volume size " + Resource.VOLUMES.show(quota.volumeSize()));
         quota.allowed().forEach(other -> facts.add("reachable from " + other));
+        quota.egress().forEach(target -> facts.add("may reach " + target));
         return Optional.of(facts);
     }
 }
