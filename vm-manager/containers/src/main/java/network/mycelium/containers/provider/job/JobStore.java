@@ -114,13 +114,18 @@ public final class JobStore {
     Map<String, JobRecord> readAll() throws CoordinationException {
         Map<String, JobRecord> all = new HashMap<>();
         for (KeyValue each : values()) {
-            try {
-                all.put(each.key(), JobCodec.read(each.value()));
-            } catch (IllegalArgumentException e) {
-                LOG.log(Level.DEBUG, "{0} is malformed: {1}", each.key(), e.getMessage());
-            }
+            readable(each).ifPresent(job -> all.put(each.key(), job));
         }
         return all;
+    }
+
+    private static Optional<JobRecord> readable(KeyValue stored) {
+        try {
+            return Optional.of(JobCodec.read(stored.value()));
+        } catch (IllegalArgumentException e) {
+            LOG.log(Level.DEBUG, "{0} is malformed: {1}", stored.key(), e.getMessage());
+            return Optional.empty();
+        }
     }
 
     private List<KeyValue> values() throws CoordinationException {
@@ -136,12 +141,14 @@ public final class JobStore {
         }
     }
 
+    /// A record that this release cannot read stays, because a later release may have written it.
     private static void retire(Coordination store, KeyValue stored) throws CoordinationException {
-        JobRecord job = decode(stored);
-        if (!job.retired()) {
+        Optional<JobRecord> job = readable(stored);
+        if (job.isPresent() && !job.get().retired()) {
             store.commit(Transaction.when(new Transaction.Condition.Unchanged(stored.key(), stored.modified()))
                     .then(
-                            new Transaction.Operation.Put(stored.key(), JobCodec.write(job.retire()), false),
+                            new Transaction.Operation.Put(
+                                    stored.key(), JobCodec.write(job.get().retire()), false),
                             store.expiry(stored.key(), RETENTION)));
         }
     }
