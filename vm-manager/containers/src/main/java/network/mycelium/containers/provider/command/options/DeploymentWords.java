@@ -117,7 +117,11 @@ public final class DeploymentWords {
         int dot = name.indexOf('.');
         fields.put("name", dot < 0 ? name : name.substring(0, dot));
         if (a.has("--namespace") || dot >= 0) {
-            fields.put("namespace", a.option("--namespace", dot < 0 ? "" : name.substring(dot + 1)));
+            String namespace = dot < 0 ? a.text("--namespace") : name.substring(dot + 1);
+            if (!a.option("--namespace", namespace).equals(namespace)) {
+                throw new UsageException("%s is in the namespace %s. Omit --namespace.".formatted(name, namespace));
+            }
+            fields.put("namespace", namespace);
         }
         options(a, fields);
         ContainerOptions.addTo(a, fields);

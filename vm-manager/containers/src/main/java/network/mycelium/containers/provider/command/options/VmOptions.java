@@ -88,6 +88,9 @@ public final class VmOptions {
 
     /// The value of `--vm` as an image name, which for a file has no tag yet; empty without the option.
     static String image(Arguments a) {
+        if (a.has("--vm") && a.has("--image")) {
+            throw new UsageException("Option --vm cannot be combined with --image.");
+        }
         String value = a.option("--vm", "");
         if (!isFile(value)) {
             return value;
@@ -110,9 +113,6 @@ public final class VmOptions {
             Arguments a, Map<String, Object> fields, Engine engine, ContainerImages images) throws IOException {
         if (!isFile(a.option("--vm", ""))) {
             return fields;
-        }
-        if (a.has("--file") || a.has("--image")) {
-            throw new UsageException("Option --vm cannot be combined with --file or --image.");
         }
         Path file = a.path(a.text("--vm")).normalize();
         if (!Files.isRegularFile(file)) {
