@@ -22,6 +22,7 @@ import network.mycelium.component.state.StateCopy;
 import network.mycelium.component.state.StateCopy.Use;
 import network.mycelium.containers.core.Volume;
 import network.mycelium.containers.core.address.ServiceAddresses;
+import network.mycelium.containers.core.document.Document;
 import network.mycelium.containers.provider.Sealed;
 import network.mycelium.node.Fakes;
 import org.junit.jupiter.api.Test;
@@ -141,5 +142,25 @@ class VolumeChangesTest {
     void the_working_copy_of_an_older_version_is_no_local_volume() {
         stored(Use.PRIMARY, Role.CURRENT);
         assertThatCode(() -> check("network", "data")).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            # stored as       | use     | role    | wanted     | GiB | refusal
+            replicated volume | IN_SYNC | CURRENT | local      |     | is a replicated volume
+            replicated volume | IN_SYNC | CURRENT | network    |     | is a replicated volume
+            replicated volume | IN_SYNC | CURRENT | replicated | 2   | set sizeGiB to 3 or more
+            volume            | PRIMARY | CURRENT | replicated | 2   | set sizeGiB to 3 or more
+            volume            | CACHE   | CACHE   | replicated | 3   | Make it a local volume first
+            """)
+    void a_replicated_volume_neither_shrinks_nor_leaves_its_data(
+            String storedAs, Use use, Role role, String kind, Integer size, String refusal) {
+        var copy = new StateCopy(KEY, storedAs, "db_data", 1, (2L << 30) + 1, Instant.EPOCH, use);
+        copies.add(new Located("A", "oak", true, copy, role));
+        String volume = "{'name': 'db', 'image': 'a', 'volumes': [{'source': 'data', 'target': '/d', 'kind': '%s'%s}]}"
+                .formatted(kind, size == null ? "" : ", 'sizeGiB': " + size);
+        Document wanted = directing.changed(Document.fieldsOf(volume.replace('\'', '"')), true);
+
+        assertThatThrownBy(() -> changes.check(wanted, Optional.empty())).hasMessageContaining(refusal);
     }
 }
