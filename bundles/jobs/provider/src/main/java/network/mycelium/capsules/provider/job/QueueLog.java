@@ -36,6 +36,7 @@ final class QueueLog implements AutoCloseable {
 
     private final Capsules capsules;
     private final Stores stores;
+    private final Log records;
     private final StateLog log;
     private final Supplier<Stream<QueueRecord>> snapshot;
     private final ControlLoop flusher = ControlLoop.adaptive("job-log", Duration.ofSeconds(5), this::pass);
@@ -57,7 +58,8 @@ final class QueueLog implements AutoCloseable {
         this.capsules = capsules;
         this.stores = stores;
         this.snapshot = snapshot;
-        log = new StateLog(stores.log(NAME, new Log.Options(QUOTA)));
+        records = stores.log(NAME, new Log.Options(QUOTA));
+        log = new StateLog(records);
     }
 
     /// Reads all records, and skips damaged ones.
@@ -68,7 +70,19 @@ final class QueueLog implements AutoCloseable {
         List<String> damage = log.replay(record -> apply.accept(parser.parse(record)));
         damage.forEach(why -> LOG.log(Level.WARNING, "a record of the job queue is skipped: {0}", why));
         damaged = damage.size();
+        if (!records.damage().isEmpty()) {
+            dropDamagedEnd();
+        }
         flusher.start();
+    }
+
+    /// A log takes no record after a damaged end, so the node would refuse every job. All intact records stay.
+    private void dropDamagedEnd() {
+        try {
+            records.truncateFrom(records.next());
+        } catch (StorageException e) {
+            LOG.log(Level.WARNING, "the damaged end of the job queue stays until the next start", e);
+        }
     }
 
     /// Writes a record to the disk, and then applies it.
