@@ -6,6 +6,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -65,7 +66,10 @@ final class ResultCache {
     private final ContentStore content;
     private final RunnerDirectory directory;
     private final Workers workers;
-    private final Map<Cid, Accepted> own = new ConcurrentHashMap<>();
+
+    /// One entry for each job with a result of the action, the latest first. The lists never change.
+    private final Map<Cid, List<Accepted>> own = new ConcurrentHashMap<>();
+
     private final Labelled<Counter> lookups;
 
     /// @param assurance the highest `verify` that the result satisfies
@@ -98,14 +102,27 @@ final class ResultCache {
         if (status.state() == JobState.SUCCEEDED) {
             var entry = new Accepted(
                     job, status, Math.max(job.body.verify(), status.runners().size()));
-            own.merge(task.action(), entry, (old, next) -> next.assurance() >= old.assurance() ? next : old);
+            own.merge(task.action(), List.of(entry), (old, _) -> {
+                List<Accepted> entries = without(job, old);
+                entries.addFirst(entry);
+                return entries;
+            });
         }
     }
 
     void forget(QueuedJob job) {
-        job.endedTasks()
-                .forEach(task -> own.computeIfPresent(
-                        task.action(), (_, entry) -> entry.job().equals(job) ? null : entry));
+        for (EndedTask task : job.endedTasks()) {
+            own.computeIfPresent(task.action(), (_, old) -> {
+                List<Accepted> entries = without(job, old);
+                return entries.isEmpty() ? null : entries;
+            });
+        }
+    }
+
+    private static List<Accepted> without(QueuedJob job, List<Accepted> entries) {
+        List<Accepted> others = new ArrayList<>(entries);
+        others.removeIf(entry -> entry.job().equals(job));
+        return others;
     }
 
     /// Ends the tasks that have a usable result, and pins its content for the job.
@@ -147,13 +164,15 @@ final class ResultCache {
     }
 
     private Optional<TaskStatus> ownHit(QueuedJob job, TaskSpec task) throws InterruptedException {
-        Accepted entry = own.get(task.actionId());
-        if (entry == null
-                || entry.assurance() < job.body.verify()
-                || !entry.status().runners().stream().allMatch(this::counts)) {
+        Optional<Accepted> best = own.getOrDefault(task.actionId(), List.of()).stream()
+                .filter(entry -> entry.assurance() >= job.body.verify())
+                .sorted(Comparator.comparingInt(Accepted::assurance).reversed())
+                .filter(entry -> entry.status().runners().stream().allMatch(this::counts))
+                .findFirst();
+        if (best.isEmpty()) {
             return Optional.empty();
         }
-        TaskStatus old = entry.status();
+        TaskStatus old = best.get().status();
         try {
             for (Cid cid : Actions.content(old.outcome().orElseThrow())) {
                 job.holding.pin(cid);
