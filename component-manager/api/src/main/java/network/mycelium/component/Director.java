@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import network.mycelium.component.state.DrainParticipant;
 import network.mycelium.identity.IdentityException;
-import network.mycelium.identity.Member;
-import network.mycelium.identity.Rendezvous;
 import org.osgi.annotation.versioning.ProviderType;
 
 /// Does on this node what the network directs, and shows how far the network has come. A service while the

@@ -65,7 +65,9 @@ public final class Proxies {
             return Optional.empty();
         }
         // The text may contain a password, so neither the message nor a cause repeats it.
-        String problem = "Invalid proxy in %s: expected http://[USER:PASSWORD@]HOST:PORT.".formatted(source);
+        String problem =
+                "Invalid proxy in %s: expected http://[USER:PASSWORD@]HOST:PORT, with the password percent-encoded"
+                        .formatted(source);
         try {
             var proxy = new URI(text.contains("://") ? text : "http://" + text);
             if ("http".equalsIgnoreCase(proxy.getScheme()) && proxy.getHost() != null && proxy.getPort() <= 0xffff) {
@@ -73,7 +75,7 @@ public final class Proxies {
             }
             throw new IOException(problem);
         } catch (URISyntaxException e) {
-            throw new IOException(problem + " " + e.getReason() + ".");
+            throw new IOException(problem + " (" + e.getReason() + ")");
         }
     }
 
