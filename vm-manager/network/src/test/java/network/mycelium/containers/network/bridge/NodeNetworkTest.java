@@ -33,6 +33,8 @@ class NodeNetworkTest {
         MACHINE.ip("netns", "add", lab);
         made = true;
         tools.nft("");
+        // A namespace inherits the forwarding that a node on this machine has turned on. Only a change resets it.
+        tools.run("", List.of("sh", "-c", "for on in 1 0; do echo $on >/proc/sys/net/ipv4/ip_forward; done"));
     }
 
     @AfterEach
