@@ -19,6 +19,10 @@ public final class Secrets {
             Pattern.compile("(?s)-----BEGIN [A-Z ]*PRIVATE KEY-----.*?(?:-----END [A-Z ]*PRIVATE KEY-----|$)");
     /// Up to the last `@`, because people do not encode those of their names and passwords.
     private static final Pattern USER_INFO = Pattern.compile("(://[^/\\s:'\"]*+):[^/\\s'\"]+@");
+    /// A proxy has no path, so its password may contain a slash. Its scheme is optional.
+    private static final Pattern PROXY =
+            Pattern.compile("(?i)(proxy=['\"]?(?:\\w++://)?+[^/\\s:='\"]*+):[^\\s'\"]{1,1000}@");
+
     private static final Pattern PARAMETER = Pattern.compile("(?i)([?&;][\\w.-]*" + NAME + "[\\w.-]*=)[^&;\\s'\"]+");
     private static final Pattern QUOTED = Pattern.compile("(?i)(['\"])(" + KEY + ")(?!\\1)(?:(?!\\1).)+");
     private static final Pattern QUOTED_VALUE = Pattern.compile("(?i)((?<![\\w.-])" + KEY + ")(['\"])(?:(?!\\2).)+");
@@ -43,6 +47,7 @@ public final class Secrets {
                 TICKET.matcher(VariableValues.hide(StoredValues.hide(text))).replaceAll("mycelium$1-...");
         hidden = PEM.matcher(hidden).replaceAll("(private key)");
         hidden = USER_INFO.matcher(hidden).replaceAll("$1:...@");
+        hidden = PROXY.matcher(hidden).replaceAll("$1:...@");
         hidden = CHANNEL.matcher(hidden)
                 .replaceAll(command -> Matcher.quoteReplacement(
                         CHANNEL_URL.matcher(command.group()).replaceAll("$1/...")));

@@ -126,7 +126,7 @@ public final class NodeSettings {
         Map<String, Object> shown = new LinkedHashMap<>(settings.getOrDefault(pid, Map.of()));
         // Only marks a configuration that exists for a feature's defaults.
         shown.remove(".mycelium.feature");
-        shown.replaceAll((key, value) -> isSecret(key, known) ? "(secret)" : shown(value));
+        shown.replaceAll((key, value) -> isSecret(key, known) ? "(secret)" : shown(key, value));
         return shown;
     }
 
@@ -152,11 +152,14 @@ public final class NodeSettings {
                 || known.containsKey(key) && known.get(key).isSecret();
     }
 
-    private static Object shown(Object value) {
+    private static Object shown(String key, Object value) {
         return switch (value) {
+            // Only its key shows that a value without a scheme is a URL.
+            case String text
+            when key.endsWith("proxy") -> Secrets.hide("proxy=" + text).substring("proxy=".length());
             case String text -> Secrets.hide(text);
             case Collection<?> several ->
-                several.stream().map(NodeSettings::shown).toList();
+                several.stream().map(each -> shown(key, each)).toList();
             default -> value;
         };
     }

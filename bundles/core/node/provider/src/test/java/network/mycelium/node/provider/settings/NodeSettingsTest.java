@@ -64,7 +64,13 @@ class NodeSettingsTest {
 
     @Test
     void secrets_are_kept_and_not_shown() throws Exception {
-        assertThat(change("x", "password=s3cret", ".other=s3cret", "url=http://me:s3cret@host/", "limit=5"))
+        assertThat(change(
+                        "x",
+                        "password=s3cret",
+                        ".other=s3cret",
+                        "url=http://me:s3cret@host/",
+                        "limit=5",
+                        "a.proxy=me:s3cret/@host"))
                 .contains("limit", "5", "http://me:...@host/", "(secret)")
                 .doesNotContain("s3cret");
         assertThat(settings.all().text()).doesNotContain("s3cret");
