@@ -27,7 +27,6 @@ import network.mycelium.containers.provider.replicated.copy.ChecksumFile;
 import network.mycelium.containers.provider.replicated.copy.CopyFile;
 import network.mycelium.containers.provider.replicated.copy.DivergedCopies;
 import network.mycelium.containers.provider.replicated.copy.HistoryFile;
-import network.mycelium.containers.provider.replicated.copy.OpenCopies;
 import network.mycelium.containers.volumes.VolumeImage;
 import network.mycelium.containers.volumes.VolumeStore;
 import network.mycelium.files.AtomicFiles;

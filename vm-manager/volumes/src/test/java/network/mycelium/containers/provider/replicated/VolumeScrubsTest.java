@@ -14,7 +14,6 @@ import java.util.List;
 import network.mycelium.containers.provider.replicated.VolumeCluster.Node;
 import network.mycelium.containers.provider.replicated.copy.ChecksumFile;
 import network.mycelium.containers.provider.replicated.copy.CopyFile;
-import network.mycelium.containers.provider.replicated.copy.OpenCopies;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

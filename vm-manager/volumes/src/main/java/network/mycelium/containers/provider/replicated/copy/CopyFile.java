@@ -57,7 +57,7 @@ public final class CopyFile implements CopyStorage, Closeable {
     private CopySnapshot snapshot;
 
     /// @param damaged is run when an extent requires a repair; it must not block
-    CopyFile(Path directory, Runnable damaged) throws IOException {
+    public CopyFile(Path directory, Runnable damaged) throws IOException {
         this.damaged = damaged;
         this.directory = directory;
         this.lock = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -353,7 +353,7 @@ public final class CopyFile implements CopyStorage, Closeable {
     }
 
     /// Call it when the image is synced, and nothing writes it any more.
-    synchronized void saveChecksums() throws IOException {
+    public synchronized void saveChecksums() throws IOException {
         checksums.save();
     }
 

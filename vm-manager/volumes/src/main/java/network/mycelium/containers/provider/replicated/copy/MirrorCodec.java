@@ -312,13 +312,13 @@ public final class MirrorCodec {
                 position(values, 1));
     }
 
-    static byte[] bytes(long[] values) {
+    public static byte[] bytes(long[] values) {
         ByteBuffer bytes = ByteBuffer.allocate(values.length * Long.BYTES);
         bytes.asLongBuffer().put(values);
         return bytes.array();
     }
 
-    static long[] longs(byte[] bytes) {
+    public static long[] longs(byte[] bytes) {
         long[] values = new long[bytes.length / Long.BYTES];
         ByteBuffer.wrap(bytes).asLongBuffer().get(values);
         return values;

@@ -1,4 +1,4 @@
-package network.mycelium.containers.provider.replicated.copy;
+package network.mycelium.containers.provider.replicated;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -14,31 +14,32 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 import network.mycelium.containers.core.mirror.Copy;
 import network.mycelium.containers.provider.replicated.CopyStore.Purpose;
+import network.mycelium.containers.provider.replicated.copy.CopyFile;
+import network.mycelium.containers.provider.replicated.copy.MirrorCodec;
 import network.mycelium.files.AtomicFiles;
 
 /// The copies of this node that are open, each once for all its users. The lock of the [CopyStore] guards it.
-public final class OpenCopies {
-    public static final String STAMPS = "stamps";
+final class OpenCopies {
+    static final String STAMPS = "stamps";
     private static final Logger LOG = System.getLogger(OpenCopies.class.getName());
 
     /// An open copy, and what each of its users does with it.
-    public record Opened(CopyFile file, Copy copy, List<Purpose> users) {}
+    record Opened(CopyFile file, Copy copy, List<Purpose> users) {}
 
     private final Map<String, Opened> open = new ConcurrentHashMap<>();
     private final Set<String> caughtUp = ConcurrentHashMap.newKeySet();
 
     /// Does not require the lock.
-    public Optional<Opened> find(String name) {
+    Optional<Opened> find(String name) {
         return Optional.ofNullable(open.get(name));
     }
 
     /// See [Copy#hasCaughtUp]; since this process started. Does not require the lock.
-    public boolean hasCaughtUp(String name) {
+    boolean hasCaughtUp(String name) {
         return find(name).filter(one -> one.copy.hasCaughtUp()).isPresent() || caughtUp.contains(name);
     }
 
-    public Opened acquire(Path directory, Purpose purpose, RandomGenerator random, Runnable damaged)
-            throws IOException {
+    Opened acquire(Path directory, Purpose purpose, RandomGenerator random, Runnable damaged) throws IOException {
         String name = directory.getFileName().toString();
         Opened opened = open.get(name);
         if (opened == null) {
@@ -61,7 +62,7 @@ public final class OpenCopies {
         return opened;
     }
 
-    public void release(Path directory, Purpose purpose) {
+    void release(Path directory, Purpose purpose) {
         String name = directory.getFileName().toString();
         Opened opened = open.get(name);
         opened.users.remove(purpose);
