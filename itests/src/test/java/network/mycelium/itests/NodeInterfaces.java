@@ -30,7 +30,7 @@ import network.mycelium.node.setting.Metatype;
 /// their options, components, settings, protocols, the fields of messages, and the test kit.
 final class NodeInterfaces {
     private static final Pattern PROTOCOL = Pattern.compile(
-            "(?<![a-z/}])(/mycelium/[a-z0-9./%]+|/(ipfs|meshsub|yamux|tls|multistream|perf)(/[a-z]+)*/\\d[\\d.]*|/noise\\b)");
+            "(?<![a-z/}])(/mycelium/[a-z0-9./%-]+|/(ipfs|meshsub|yamux|tls|multistream|perf)(/[a-z]+)*/\\d[\\d.]*|/noise\\b)");
     private static final Pattern COMPONENT = Pattern.compile("mycelium\\.component=\"?([\\w.-]+)");
     private static final Pattern SCRIPT_COMMAND = Pattern.compile("(?m)^  ([a-z-]+) (?!\\.\\.\\.)");
     private static final Pattern SUBCOMMAND = Pattern.compile("(?:^\\[?| \\| )([a-z][a-z-]*)(?=[ \\]]|$)");
