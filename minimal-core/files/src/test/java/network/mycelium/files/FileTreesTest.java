@@ -1,6 +1,8 @@
 package network.mycelium.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -70,6 +72,38 @@ class FileTreesTest {
         FileTrees.delete(temp.resolve("tree"));
 
         assertThat(temp).isEmptyDirectory();
+    }
+
+    @Test
+    void a_tree_beyond_the_longest_path_is_deleted() throws IOException {
+        Path tree = file("tree/file").getParent();
+        for (int i = 0; i < 60; i++) {
+            Path parent = Files.createDirectory(temp.resolve("parent"));
+            Files.move(tree, parent.resolve("n".repeat(250)));
+            Files.move(parent, tree);
+        }
+
+        FileTrees.delete(tree);
+
+        assertThat(temp).isEmptyDirectory();
+    }
+
+    @Test
+    void a_mount_fails_the_deletion_and_keeps_its_files() throws Exception {
+        Path outside = file("outside/file");
+        String mount = Files.createDirectories(temp.resolve("tree/mount")).toString();
+        assumeTrue(runs("mount", "--bind", outside.getParent().toString(), mount), "mounting requires root");
+        try {
+            assertThatIOException().isThrownBy(() -> FileTrees.delete(temp.resolve("tree")));
+        } finally {
+            assertThat(runs("umount", mount)).isTrue();
+        }
+
+        assertThat(outside).exists();
+    }
+
+    private static boolean runs(String... command) throws Exception {
+        return new ProcessBuilder(command).start().waitFor() == 0;
     }
 
     @Test

@@ -208,7 +208,7 @@ public final class Runtime implements AutoCloseable {
                     adopt(id, place).ifPresent(all::add);
                 } else {
                     // Never finished, or of an earlier boot.
-                    Supervised.remove(machine, place, id);
+                    removeLeftover(id, place);
                 }
             }
             return all;
@@ -227,8 +227,18 @@ public final class Runtime implements AutoCloseable {
             return Optional.of(container);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.WARNING, "Stopping the container " + id + ": " + e.getMessage());
-            Supervised.remove(machine, place, id);
+            removeLeftover(id, place);
             return Optional.empty();
+        }
+    }
+
+    /// It must have ended, but files that stay must not keep the node from running other containers.
+    private void removeLeftover(String id, ContainerPaths place) throws RuntimeFault {
+        Supervised.clear(machine, place, id);
+        try {
+            Supervised.remove(machine, place, id);
+        } catch (RuntimeFault e) {
+            LOG.log(System.Logger.Level.WARNING, e.getMessage());
         }
     }
 
